@@ -1,9 +1,12 @@
 package io.convoy.reporting.notification.watch;
 
 import io.convoy.common.base.StepId;
+import io.convoy.common.base.StoredReasons;
 import io.convoy.migration.execution.condition.Concern;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.Run;
@@ -13,9 +16,10 @@ import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.program.scheduling.triage.VisibleConditions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Describes why a run cannot continue until a person acts.
@@ -77,30 +81,37 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
                 "");
     }
 
-    /** Finds a watcher's warning about clients or data in a run that already waits, or rests, so that no new wait announces it. */
-    static Optional<RunWait> findWarning(Run run, Supplier<List<RunReport.StepReport>> steps) {
+    /** Lists the warnings that may concern clients or data, except those that the step's own wait announces. */
+    static List<Condition> listWarnings(Run run, RunNotes notes) {
         RunConditions conditions = run.conditions();
+        List<Condition> announced = new ArrayList<>(conditions.listFrom(RunConditions.Source.STEP));
         boolean isWorking = run.state().isDriven()
                 && conditions.listFrom(RunConditions.Source.ADMISSION).isEmpty()
-                && conditions.listFrom(RunConditions.Source.STEP).stream()
-                        .allMatch(condition -> condition.effect() == Effect.WAIT);
-        if (isWorking || !(run.state() instanceof RunState.Active state)) {
-            return Optional.empty();
+                && announced.stream().allMatch(condition -> condition.effect() == Effect.WAIT);
+        if (isWorking) {
+            // The first warning becomes the request of a step that has none of its own.
+            conditions.listFrom(RunConditions.Source.WATCHERS).stream()
+                    .filter(condition -> condition.effect() == Effect.WARN)
+                    .findFirst()
+                    .ifPresent(announced::add);
         }
-        return conditions.listFrom(RunConditions.Source.WATCHERS).stream()
+        return VisibleConditions.listReported(run, notes, Condition.Audience.CLUSTER).stream()
                 .filter(warning -> warning.effect() == Effect.WARN && warning.concern() != Concern.SCHEDULE)
-                .filter(warning -> conditions.listFrom(RunConditions.Source.STEP).stream()
-                        .noneMatch(own -> own.code().equals(warning.code())))
-                .findFirst()
-                .flatMap(warning -> steps.get().stream()
-                        .skip(state.step())
-                        .findFirst()
-                        .map(step -> new RunWait(
-                                Need.ACTION,
-                                step.planned().id(),
-                                state.direction(),
-                                warning.title() + ". " + firstLine(warning.text()),
-                                "")));
+                .filter(warning ->
+                        announced.stream().noneMatch(own -> own.code().equals(warning.code())))
+                .toList();
+    }
+
+    /** Returns empty if the run is at no step, or its plan cannot be read. */
+    static Optional<RunWait> ofWarning(Condition warning, RunState state, List<RunReport.StepReport> steps) {
+        return state instanceof RunState.Active active && active.step() < steps.size()
+                ? Optional.of(new RunWait(
+                        Need.ACTION,
+                        steps.get(active.step()).planned().id(),
+                        active.direction(),
+                        warning.title() + ". " + firstLine(warning.text()),
+                        ""))
+                : Optional.empty();
     }
 
     private static String describeTask(Progress progress) {
@@ -120,7 +131,8 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
                 : "The move waits at this step: " + planned.title() + ".";
     }
 
+    /** Tenants read the event, and an earlier release may have quoted a wider hold in the text. */
     private static String firstLine(String text) {
-        return text.lines().findFirst().orElse("");
+        return StoredReasons.redact(text.lines().findFirst().orElse(""));
     }
 }

@@ -3,15 +3,19 @@ package io.convoy.reporting.notification.watch;
 import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.RunId;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.execution.store.Amendment;
 import io.convoy.migration.execution.store.AmendmentStore;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.webhook.delivery.EventType;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +35,9 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 public class WaitMonitor {
+
+    /** Warnings cost a query for each run, so they are read only as often as the network is checked. */
+    private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
     private final RunService runs;
     private final AnnouncementStore announcements;
@@ -46,6 +52,9 @@ public class WaitMonitor {
 
     private final AmendmentStore amendments;
     private final AlertAnswers answers;
+    private final NoteStore notes;
+    private final Clock clock;
+    private volatile Instant warningsDueAt = Instant.MIN;
 
     WaitMonitor(
             RunService runs,
@@ -53,7 +62,11 @@ public class WaitMonitor {
             EventListeners listeners,
             AuditLog audit,
             AmendmentStore amendments,
-            AlertAnswers answers) {
+            AlertAnswers answers,
+            NoteStore notes,
+            Clock clock) {
+        this.notes = notes;
+        this.clock = clock;
         this.answers = answers;
         this.runs = runs;
         this.announcements = announcements;
@@ -104,12 +117,32 @@ public class WaitMonitor {
     public void recordChanges() {
         if (listeners.isAnyListening()) {
             announcements.updateAll("wait", this::compareWaits);
-            // A warning has an announcement of its own, because the question of a gate stays open beside it.
-            announcements.updateAll(
-                    "warning",
-                    announced -> announceChanges(
-                            announced, runs.listActive(), run -> RunWait.findWarning(run, () -> runs.listSteps(run))));
+            if (!clock.instant().isBefore(warningsDueAt)) {
+                warningsDueAt = clock.instant().plus(WARNING_INTERVAL);
+                announcements.updateAll("warning", this::compareWarnings);
+            }
         }
+    }
+
+    /** Each code has an announcement of its own, under {@code RUN/CODE}. It stays open beside a gate's question, and across steps. */
+    Map<String, String> compareWarnings(Map<String, String> announced) {
+        Map<String, String> open = new HashMap<>();
+        Map<String, Map.Entry<Run, RunWait>> begun = new LinkedHashMap<>();
+        for (Run run : runs.listActive()) {
+            for (Condition warning : RunWait.listWarnings(run, notes.open(run.id()))) {
+                String key = run.id() + "/" + warning.code();
+                if (announced.containsKey(key)) {
+                    open.put(key, announced.get(key));
+                } else {
+                    RunWait.ofWarning(warning, run.state(), runs.listSteps(run))
+                            .ifPresent(wait -> begun.putIfAbsent(key, Map.entry(run, wait)));
+                }
+            }
+        }
+        announceEnds(announced, open);
+        begun.forEach((key, wait) ->
+                open.put(key, announce(wait.getKey(), wait.getValue()).format()));
+        return open;
     }
 
     private Map<String, String> compareWaits(Map<String, String> announced) {
@@ -119,31 +152,32 @@ public class WaitMonitor {
         Map<RunId, Amendment> pending = amendments.listOpen(Instant.EPOCH).stream()
                 .filter(Amendment::isPending)
                 .collect(Collectors.toMap(Amendment::run, amendment -> amendment));
-        return announceChanges(announced, activeRuns, run -> findWait(
-                        run, announced.containsKey(run.id().toString()))
-                .or(() -> Optional.ofNullable(pending.get(run.id())).map(RunWait::of)));
-    }
 
-    private Map<String, String> announceChanges(
-            Map<String, String> announced, List<Run> activeRuns, Function<Run, Optional<RunWait>> waits) {
         Map<String, String> open = new HashMap<>();
         Map<Run, RunWait> begun = new LinkedHashMap<>();
         for (Run run : activeRuns) {
             String key = run.id().toString();
-            waits.apply(run).ifPresent(wait -> Optional.ofNullable(announced.get(key))
-                    .map(OpenWait::parse)
-                    .filter(previous -> previous.equals(OpenWait.of(previous.id(), run, wait)))
-                    .ifPresentOrElse(previous -> open.put(key, previous.format()), () -> begun.put(run, wait)));
+            findWait(run, announced.containsKey(key))
+                    .or(() -> Optional.ofNullable(pending.get(run.id())).map(RunWait::of))
+                    .ifPresent(wait -> Optional.ofNullable(announced.get(key))
+                            .map(OpenWait::parse)
+                            .filter(previous -> previous.equals(OpenWait.of(previous.id(), run, wait)))
+                            .ifPresentOrElse(previous -> open.put(key, previous.format()), () -> begun.put(run, wait)));
         }
-        announced.forEach((run, content) -> {
-            if (!open.containsKey(run)) {
-                OpenWait ended = OpenWait.parse(content);
-                audit.record(Actor.CONVOY, EventType.WAIT_ENDED.wireName(), ended.cluster(), ended.toDetails(run));
-            }
-        });
+        announceEnds(announced, open);
         begun.forEach(
                 (run, wait) -> open.put(run.id().toString(), announce(run, wait).format()));
         return open;
+    }
+
+    private void announceEnds(Map<String, String> announced, Map<String, String> open) {
+        announced.forEach((key, content) -> {
+            if (!open.containsKey(key)) {
+                OpenWait ended = OpenWait.parse(content);
+                String run = key.split("/", 2)[0];
+                audit.record(Actor.CONVOY, EventType.WAIT_ENDED.wireName(), ended.cluster(), ended.toDetails(run));
+            }
+        });
     }
 
     private OpenWait announce(Run run, RunWait wait) {
