@@ -1,14 +1,17 @@
 package io.convoy.program.scheduling.triage;
 
 import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.ConditionCode;
 import io.convoy.migration.execution.condition.MonitorCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.notes.LostServers;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
+import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
@@ -25,6 +28,7 @@ import java.util.Optional;
  *
  * @param clientConditions what the engines tell about single applications
  * @param isHeldByCheck whether a health check that selects the cluster has not passed
+ * @param hasDrift whether the run has reported a change outside it, which no operator has accepted
  */
 record RunFacts(
         Run run,
@@ -33,6 +37,7 @@ record RunFacts(
         List<Condition> clientConditions,
         Optional<LatencyTrend> latency,
         boolean isHeldByCheck,
+        boolean hasDrift,
         Instant now) {
 
     RunState.Active state() {
@@ -53,11 +58,11 @@ record RunFacts(
         }
         notes.find(LostServers.KEY).map(LostServers::toConditions).ifPresent(found::addAll);
         latency.flatMap(LatencyTrend::findCondition).ifPresent(found::add);
-        if (isHeldByCheck
-                && run.conditions().list().stream()
-                        .noneMatch(condition -> condition.hasCode(ScheduleCode.HEALTH_CHECK_FAILING))) {
-            found.add(ScheduleCode.HEALTH_CHECK_FAILING.toCondition(
-                    "A health check of this cluster is failing or recovering."));
+        if (isHeldByCheck && !isReported(ScheduleCode.HEALTH_CHECK_FAILING)) {
+            found.add(ScheduleCode.HEALTH_CHECK_FAILING.toCondition(VisibleConditions.UNNAMED_HEALTH_CHECK));
+        }
+        if (hasDrift && !isReported(RunCode.CLUSTER_DRIFTED)) {
+            found.add(RunCode.CLUSTER_DRIFTED.toCondition("The cluster was changed outside the run."));
         }
         Waiver.listIn(notes).stream()
                 .map(Waiver::objection)
@@ -80,6 +85,17 @@ record RunFacts(
                 && currentStep().answeredAt().isPresent();
     }
 
+    private boolean isReported(ConditionCode code) {
+        return run.conditions().list().stream().anyMatch(condition -> condition.hasCode(code));
+    }
+
+    private boolean hasLastAttemptFailed() {
+        return currentStep().attempts().stream()
+                .reduce((earlier, later) -> later)
+                .flatMap(Attempt::result)
+                .equals(Optional.of(Attempt.Result.FAILED));
+    }
+
     private boolean areClientsDown() {
         return ClientDowntime.findAt(listPlannedSteps(), state().step())
                 .filter(downtime -> downtime.isUnderWay(
@@ -100,6 +116,10 @@ record RunFacts(
         boolean hasNoCause =
                 run.conditions().listFrom(RunConditions.Source.STEP).isEmpty()
                         && run.conditions().listFrom(RunConditions.Source.DRIFT).isEmpty();
+        if (state() instanceof RunState.Paused) {
+            // A run that needs attention can be paused, which does not remove the cause.
+            return RestoredRecord.awaitsComparison(notes) || (hasNoCause && hasLastAttemptFailed());
+        }
         return state() instanceof RunState.NeedsAttention stop
                 ? hasNoCause || stop.isRestored()
                 : run.conditions().findReport(RunConditions.Source.STEP).isEmpty()

@@ -65,9 +65,7 @@ public final class RunSignals {
     public TriageAnswer assessData() {
         return answerIfAny(POSSIBLY, condition -> condition.concern().includesData())
                 .or(this::answerIfUnobserved)
-                .orElseGet(() -> isWatched()
-                        ? NO.because("No check reports a risk. " + describeWayBack())
-                        : UNKNOWN.because("The run's checks have not reported in the last 10 minutes."));
+                .orElseGet(() -> NO.because("No check reports a risk. " + describeWayBack()));
     }
 
     public TriageAnswer assessWaiting() {
@@ -96,9 +94,13 @@ public final class RunSignals {
                             .anyMatch(step -> step.apply() instanceof GeneralStep.Pretend)) {
                         return Optional.of(NO.because("This run is simulated."));
                     }
-                    return haveServersPassed
+                    if (!haveServersPassed) {
+                        return Optional.of(UNKNOWN.because("No check of the servers has passed in the last minute."));
+                    }
+                    return isWatched()
                             ? Optional.empty()
-                            : Optional.of(UNKNOWN.because("No check of the servers has passed in the last minute."));
+                            : Optional.of(
+                                    UNKNOWN.because("The run's checks have not reported in the last 10 minutes."));
                 });
     }
 

@@ -92,6 +92,7 @@ public class RunSignalsReader {
                                 .toList(),
                         LatencyTrend.of(latencies.findFirst(run.id()), latencies.findLatest(run.id()), now),
                         isHeldByCheck,
+                        !state.isDriven() && hasDrift(run),
                         now))
                 .map(facts -> new RunSignals(facts, reader));
     }

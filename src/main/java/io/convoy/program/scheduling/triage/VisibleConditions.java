@@ -4,6 +4,7 @@ import io.convoy.common.base.StoredReasons;
 import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.MonitorCode;
+import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Run;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Lists a run's conditions for one reader. Every view gets them from here, so that none can forget the reader's scope. */
 public final class VisibleConditions {
+
+    static final String UNNAMED_HEALTH_CHECK = "A health check of this cluster is failing or recovering.";
 
     private static final Comparator<Condition> BY_URGENCY = Comparator.comparing(
                     (Condition condition) -> condition.concern() == Concern.SCHEDULE)
@@ -45,8 +48,10 @@ public final class VisibleConditions {
         boolean isHidden = condition.audience() == Condition.Audience.FLEET
                 || (condition.hasCode(MonitorCode.UNCLASSIFIED)
                         && StoredReasons.revealsOtherClusters(condition.text()));
+        String neutralText =
+                condition.hasCode(ScheduleCode.HEALTH_CHECK_FAILING) ? UNNAMED_HEALTH_CHECK : StoredReasons.REDACTED;
         return isHidden
-                ? condition.withSubject("").withText(StoredReasons.REDACTED).withRemedy("Ask the migration team.")
+                ? condition.withSubject("").withText(neutralText).withRemedy("Ask the migration team.")
                 : condition;
     }
 }

@@ -15,6 +15,7 @@ import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.latency.LatencyStore.LatencySample;
 import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.notes.NetworkStatus;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.JsonNotes;
 import java.util.List;
@@ -86,6 +87,41 @@ class RunSignalsTest {
 
         rig.answeredAt = Optional.of(NOW);
         assertThat(rig.read(Condition.Audience.FLEET).conditions()).isEmpty();
+    }
+
+    @Test
+    void aPauseDoesNotHideWhyTheRunHadStopped() {
+        rig.state = rig.state.paused("Paused by ann");
+        assertThat(rig.assess()).containsExactly(NO, NO, YES);
+
+        rig.hasDrift = true;
+        assertThat(rig.assess()).containsExactly(NO, POSSIBLY, POSSIBLY);
+
+        rig.hasDrift = false;
+        rig.hasFailed = true;
+        assertThat(rig.assess()).containsExactly(UNKNOWN, UNKNOWN, POSSIBLY);
+
+        rig.hasFailed = false;
+        new RestoredRecord(NOW, false).saveTo(rig.notes);
+        assertThat(rig.assess()).containsExactly(UNKNOWN, UNKNOWN, POSSIBLY);
+    }
+
+    @Test
+    void healthyRequestsDoNotReplaceTheWatchersOfTheClients() {
+        rig.reported = RunConditions.NONE;
+
+        assertThat(rig.assess()).containsExactly(UNKNOWN, UNKNOWN, POSSIBLY);
+    }
+
+    @Test
+    void aTenantLearnsThatAHealthCheckFailsButNotWhich() {
+        rig.report(List.of(ScheduleCode.HEALTH_CHECK_FAILING
+                .toCondition("check:rival", "rival is down")
+                .withAudience(Condition.Audience.FLEET)));
+
+        assertThat(rig.read(Condition.Audience.CLUSTER).assessClients().reason())
+                .contains("health check")
+                .doesNotContain("rival");
     }
 
     @Test

@@ -38,6 +38,8 @@ public final class TriageRig {
     RunConditions reported = RunConditions.NONE.withReport(RunConditions.Source.WATCHERS, List.of(), NOW);
     LatencySample sample = new LatencySample(NOW, HEALTHY);
     boolean isHeldByCheck;
+    boolean hasDrift;
+    boolean hasFailed;
     Optional<Instant> answeredAt = Optional.empty();
     private final ClientConditions engine;
 
@@ -71,7 +73,7 @@ public final class TriageRig {
                 .map(id -> new StepReport(
                         RunRig.step(id, new GeneralStep.Gate(id), Undo.none("It stays.")),
                         RunReport.StepStatus.UNDER_WAY,
-                        List.of(Attempt.begin(new StepId(id), RunState.Direction.FORWARD, 1, 0, NOW)),
+                        List.of(createAttempt(new StepId(id))),
                         answeredAt))
                 .toList();
         Run run = new Run(
@@ -95,8 +97,14 @@ public final class TriageRig {
                         LatencyTrend.of(
                                 Optional.of(new LatencySample(Instant.EPOCH, HEALTHY)), Optional.of(sample), NOW),
                         isHeldByCheck,
+                        hasDrift,
                         NOW),
                 reader);
+    }
+
+    private Attempt createAttempt(StepId step) {
+        Attempt attempt = Attempt.begin(step, RunState.Direction.FORWARD, 1, 0, NOW);
+        return hasFailed ? attempt.withResult(Attempt.Result.FAILED, List.of("It failed"), NOW) : attempt;
     }
 
     static ClientLatency latency(int p99Millis, double requests, double failures) {
