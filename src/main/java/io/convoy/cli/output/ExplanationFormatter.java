@@ -4,6 +4,7 @@ import io.convoy.program.scheduling.service.Explanation;
 import io.convoy.program.scheduling.triage.Triage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Formats the server's explanation of why a cluster's migration is or is not progressing. The <em>expected release</em>
@@ -15,13 +16,14 @@ public final class ExplanationFormatter {
 
     public static List<String> formatLines(Explanation explanation) {
         List<String> lines = new ArrayList<>();
-        explanation.triage().ifPresent(triage -> addTriage(triage, lines));
+
         lines.add(explanation.cluster() + ": "
                 + explanation
                         .remedy()
                         .map(remedy -> Launcher.format(explanation.text(), remedy))
                         .orElse(explanation.reason()));
         explanation.instructions().forEach(instruction -> lines.add("  - " + Launcher.adapt(instruction)));
+        explanation.triage().ifPresent(triage -> lines.addAll(0, formatTriage(triage, lines)));
         explanation
                 .expectedRelease()
                 .ifPresent(time -> lines.add("Expected release: " + TimestampFormatter.formatToMinute(time)));
@@ -31,7 +33,9 @@ public final class ExplanationFormatter {
         return lines;
     }
 
-    private static void addTriage(Triage triage, List<String> lines) {
+    /** Leaves out a remedy that another line has, such as the step's instruction that precedes its waiver. */
+    private static List<String> formatTriage(Triage triage, List<String> laterLines) {
+        List<String> lines = new ArrayList<>();
         lines.add("Are clients affected?      " + triage.clientsAffected());
         lines.add("Is data at risk?           " + triage.dataAtRisk());
         lines.add("Can it wait until morning? " + triage.canWait());
@@ -41,8 +45,12 @@ public final class ExplanationFormatter {
         triage.acknowledgement().ifPresent(lines::add);
         triage.conditions().forEach(condition -> {
             lines.add(condition.code() + ": " + Launcher.adapt(condition.text()));
-            lines.add("  " + Launcher.adapt(condition.remedy()));
+            String remedy = Launcher.adapt(condition.remedy());
+            if (Stream.concat(lines.stream(), laterLines.stream()).noneMatch(line -> line.contains(remedy))) {
+                lines.add("  " + remedy);
+            }
         });
         lines.add("");
+        return lines;
     }
 }
