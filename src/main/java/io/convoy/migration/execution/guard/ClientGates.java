@@ -1,9 +1,11 @@
 package io.convoy.migration.execution.guard;
 
 import io.convoy.common.database.DatabaseFailure;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
@@ -57,7 +59,7 @@ public class ClientGates {
         boolean wasOpen = attempt.findGateClosure()
                 .map(GateClosure::wasOpen)
                 .orElse(attempt.progress().isPresent() || attempt.number() > 1);
-        Optional<Outcome> closed = findClosure(gate.get(), wasOpen, position, context);
+        Optional<Outcome> closed = findClosure(gate.get(), wasOpen, attempt, position, context);
         if (wasOpen
                 && InterruptionCause.CLOSED_GATE.selectMode(gate.get().step().workToWindDown()) == PollMode.WIND_DOWN) {
             closed.map(ClientGates::toInterruption).ifPresent(context.windDown()::request);
@@ -98,14 +100,17 @@ public class ClientGates {
                 InterruptionCause.CLOSED_GATE, progress.detail(), closed.conditions(), StepObjections.listIn(closed));
     }
 
-    private Optional<Outcome> findClosure(ClientGate gate, boolean wasOpen, Position position, StepContext context) {
+    private Optional<Outcome> findClosure(
+            ClientGate gate, boolean wasOpen, Attempt attempt, Position position, StepContext context) {
         for (ClientGateProof proof : proofs) {
             GateClosure closure = new GateClosure(proof.name(), wasOpen);
             if (proof.appliesTo(gate, position)
                     && !StepObjections.isWaived(context, closure.toObjection().name())) {
                 Optional<Outcome> obstacle = checkSafely(proof, gate, position, context);
                 if (obstacle.isPresent()) {
-                    return Optional.of(close(obstacle.get(), closure, context));
+                    boolean wasBlocked = attempt.findGateClosure().equals(Optional.of(closure))
+                            && attempt.progress().flatMap(Progress::request).isPresent();
+                    return Optional.of(close(obstacle.get(), closure, wasBlocked, context));
                 }
             }
         }
@@ -126,7 +131,7 @@ public class ClientGates {
     }
 
     /** Marks the outcome as that of a closed gate. It never fails the step, because the gate must open by itself. */
-    private static Outcome close(Outcome obstacle, GateClosure closure, StepContext context) {
+    private static Outcome close(Outcome obstacle, GateClosure closure, boolean wasBlocked, StepContext context) {
         if (obstacle instanceof Outcome.Waiting waiting) {
             Progress progress = markClosed(waiting.progress(), closure);
             return waiting.withProgress(progress)
@@ -141,8 +146,10 @@ public class ClientGates {
         }
         if (objections.isEmpty()) {
             objections = List.of(closure.toObjection());
-            instructions.add("If this check is wrong: convoy waive "
-                    + context.cluster().name() + " " + closure.toObjection().name() + " --reason REASON");
+            if (!mayPassByItself(blocked.conditions().get(0), wasBlocked)) {
+                instructions.add("If this check is wrong: convoy waive "
+                        + context.cluster().name() + " " + closure.toObjection().name() + " --reason REASON");
+            }
         }
         return new Outcome.NeedsOperator(
                 blocked.conditions().stream()
@@ -151,6 +158,14 @@ public class ClientGates {
                 markClosed(blocked.progress(), closure),
                 OperatorRequest.ofCorrection(blocked.conditions().get(0).title(), instructions, objections),
                 blocked.checkAgainAfter());
+    }
+
+    /** A waiver lasts for the whole run, so it is not suggested for a backlog or for one failed read. It is still accepted. */
+    private static boolean mayPassByItself(Condition condition, boolean wasBlocked) {
+        return condition.hasCode(CassandraCode.HINTS_UNDELIVERED)
+                || condition.hasCode(KafkaCode.BACKLOG_TOO_LARGE)
+                || (!wasBlocked
+                        && (condition.hasCode(RunCode.CHECK_FAILED) || condition.hasCode(RunCode.NODES_UNREADABLE)));
     }
 
     private static Outcome.NeedsOperator toNeedsOperator(Outcome obstacle, GateClosure closure) {

@@ -11,20 +11,26 @@ import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.k8ssandra.planning.TestK8ssandraPlans;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
 import java.time.Duration;
 import java.time.Instant;
@@ -216,6 +222,22 @@ class ClientGateProofsTest {
     }
 
     @Test
+    void aWaiverIsPossibleButNotSuggestedForWhatMayPassByItself() {
+        Outcome failedRead = new Outcome.PollFailed("timeout");
+        Outcome slowHints = new Outcome.Blocked(CassandraCode.HINTS_UNDELIVERED, "slow", Duration.ZERO);
+        Outcome backlog = new Outcome.Blocked(KafkaCode.BACKLOG_TOO_LARGE, "behind", Duration.ZERO);
+
+        assertThat(List.of(readRequest(failedRead, 1), readRequest(slowHints, 2), readRequest(backlog, 2)))
+                .allSatisfy(request -> {
+                    assertThat(request.instructions()).isNotEmpty().noneMatch(line -> line.contains("convoy waive"));
+                    assertThat(request.listObjections())
+                            .extracting(StepObjection::name)
+                            .containsExactly("proof:data");
+                });
+        assertThat(readRequest(failedRead, 2).instructions()).last().asString().contains("convoy waive");
+    }
+
+    @Test
     void anOldNodeThatIsDownHidesItsHints() {
         oldNode.isUp = false;
 
@@ -325,6 +347,43 @@ class ClientGateProofsTest {
         oldNode.hintsWritten += written;
         oldNode.hintsDelivered += delivered;
         return poll();
+    }
+
+    /** Returns the gate's request after a proof has had this result in so many polls. */
+    private OperatorRequest readRequest(Outcome result, int polls) {
+        ClientGates gates = new ClientGates(List.of(new ClientGateProof() {
+            @Override
+            public String name() {
+                return "data";
+            }
+
+            @Override
+            public boolean appliesTo(ClientGate gate, Position at) {
+                return true;
+            }
+
+            @Override
+            public Optional<Outcome> check(ClientGate gate, Position at, StepContext context) {
+                return Optional.of(result);
+            }
+        }));
+        StepContext context = new StepContext(
+                StepDriver.RUN,
+                StepDriver.STEP,
+                Direction.FORWARD,
+                TestClusters.orders(),
+                1,
+                now,
+                now,
+                Optional.empty(),
+                notes);
+        Attempt attempt = Attempt.begin(StepDriver.STEP, Direction.FORWARD, 1, 0, now);
+        for (int poll = 0; poll < polls; poll++) {
+            Outcome.NeedsOperator closed = (Outcome.NeedsOperator)
+                    gates.check(position, context, attempt).orElseThrow();
+            attempt = attempt.withProgress(closed.progress().withRequest(closed.request()), now);
+        }
+        return attempt.progress().flatMap(Progress::request).orElseThrow();
     }
 
     private List<String> listObjections() {
