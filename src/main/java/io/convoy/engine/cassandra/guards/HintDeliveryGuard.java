@@ -27,9 +27,8 @@ import java.util.stream.Collectors;
  * a write that the remaining datacenter does not have yet.
  *
  * <p>{@link ReplicaComparisonGuard} alone could miss such a write. That guard trusts an earlier comparison of the
- * datacenters' rows unless a hint has been lost since, and a pending hint does not count as lost. Guards run in the
- * alphabetical order of their class names, so this guard waits for the hints before {@code ReplicaComparisonGuard}
- * compares rows.
+ * datacenters' rows unless a hint has been lost since, and a pending hint does not count as lost. This guard
+ * therefore has an earlier stage.
  */
 @Singleton
 final class HintDeliveryGuard implements DeletionGuard {

@@ -107,7 +107,7 @@ record ComparisonScopes(
         Instant repairedUpTo = unproven.findProvenAt(flow(), step.keyspaces(), Purpose.CLIENTS);
         OpenLosses unrepaired = covered.filter(
                 loss -> loss.at().isAfter(repairedUpTo) || loss.cause() == PossibleLoss.Cause.UNKNOWN_STORAGE);
-        Set<String> undersized = step.again().orElse(false)
+        Set<String> undersized = step.purpose() == VerifyDatacenter.Purpose.REPEAT
                 ? Set.of()
                 : new ReplicaSizes(step, snapshot, executor).findUndersizedNodes();
         return scope.afterLosses(
