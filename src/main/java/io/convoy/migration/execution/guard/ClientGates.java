@@ -56,9 +56,7 @@ public class ClientGates {
         if (gate.isEmpty()) {
             return Optional.empty();
         }
-        boolean wasOpen = attempt.findGateClosure()
-                .map(GateClosure::wasOpen)
-                .orElse(attempt.progress().isPresent() || attempt.number() > 1);
+        boolean wasOpen = wasOpen(attempt);
         Optional<Outcome> closed = findClosure(gate.get(), wasOpen, attempt, position, context);
         if (wasOpen
                 && InterruptionCause.CLOSED_GATE.selectMode(gate.get().step().workToWindDown()) == PollMode.WIND_DOWN) {
@@ -71,9 +69,22 @@ public class ClientGates {
         return attempt.findGateClosure().map(closure -> Outcome.waiting("The gate opens", Duration.ZERO));
     }
 
-    /** Keeps a closed gate closed in a poll that ends before its proofs are checked, which would otherwise announce it as open. */
-    public static Outcome keepClosed(Outcome outcome, Attempt attempt) {
-        Optional<GateClosure> closure = attempt.findGateClosure();
+    private static boolean wasOpen(Attempt attempt) {
+        return attempt.findGateClosure()
+                .map(GateClosure::wasOpen)
+                .orElse(attempt.progress().isPresent() || attempt.number() > 1);
+    }
+
+    /**
+     * Closes the gate in a poll that ends before its proofs are checked, which would otherwise announce it as open. A poll
+     * that only stores notes, and is repeated at once, leaves the gate as it is.
+     */
+    public static Outcome closeUnchecked(Outcome outcome, Position position, Attempt attempt) {
+        boolean isRepeatedAtOnce = outcome instanceof Outcome.Waiting wait
+                && wait.checkAgainAfter().isZero();
+        Optional<GateClosure> closure = attempt.findGateClosure().or(() -> position.findClientGate()
+                .filter(gate -> !isRepeatedAtOnce)
+                .map(gate -> GateClosure.ofPrecondition(wasOpen(attempt))));
         if (closure.isEmpty()) {
             return outcome;
         }
@@ -81,7 +92,7 @@ public class ClientGates {
             return waiting.withProgress(markClosed(waiting.progress(), closure.get()));
         }
         if (outcome instanceof Outcome.Blocked blocked) {
-            return keepClosed(blocked.toNeedsOperator(), attempt);
+            return closeUnchecked(blocked.toNeedsOperator(), position, attempt);
         }
         return outcome instanceof Outcome.NeedsOperator asking
                 ? new Outcome.NeedsOperator(

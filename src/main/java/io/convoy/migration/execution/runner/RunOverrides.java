@@ -195,7 +195,11 @@ public class RunOverrides {
                                 .flatMap(OperatorRequest::objections)
                                 .orElse(List.of())
                                 .stream(),
-                        progress.flatMap(Progress::gateClosure).map(GateClosure::toObjection).stream())
+                        progress
+                                .flatMap(Progress::gateClosure)
+                                .filter(GateClosure::hasProof)
+                                .map(GateClosure::toObjection)
+                                .stream())
                 .distinct()
                 .filter(objection -> !objection.isLoss())
                 .toList();

@@ -204,7 +204,7 @@ public class Runner {
                 .filter(prelude -> claimedStep.override().isEmpty() || prelude.isMandatory(position))
                 .flatMap(prelude -> prelude.check(position, context).stream())
                 .findFirst()
-                .map(outcome -> ClientGates.keepClosed(outcome, claimedStep.attempt()))
+                .map(outcome -> ClientGates.closeUnchecked(outcome, position, claimedStep.attempt()))
                 .orElseGet(() -> guards.runIfSafe(
                         claimedStep.step(),
                         position,
