@@ -12,12 +12,17 @@ public record NetworkStatus(List<Sighting> sightings) {
     private static final NoteKey<NetworkStatus> KEY = new NoteKey<>("network/status", NetworkStatus.class);
     private static final NoteKey<Check> CHECK = new NoteKey<>("network/check", Check.class);
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
+    private static final Duration LONGEST_REBOOT = Duration.ofMinutes(15);
 
     /** Replaces the note of 0.3.0, whose instances cannot read the newer kinds of fault. */
     record Check(List<Sighting> sightings, Optional<Instant> passedAt) {}
 
     /** A fault that every check has found since the given time. */
     public record Sighting(NetworkFault fault, Instant since, boolean confirmed) {
+        public boolean mayBeReboot(Instant now) {
+            return fault.kind() == NetworkFault.Kind.NODE_DOWN && now.isBefore(since.plus(LONGEST_REBOOT));
+        }
+
         private Incident toIncident(Optional<Instant> until) {
             return new Incident(since, until, fault.description());
         }

@@ -6,6 +6,7 @@ import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
@@ -17,6 +18,7 @@ import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.program.scheduling.triage.VisibleConditions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +83,8 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
                 "");
     }
 
-    /** Lists the warnings that may concern clients or data, except those that the step's own wait announces. */
-    static List<Condition> listWarnings(Run run, RunNotes notes) {
+    /** Lists the warnings that may concern clients or data, except a reboot and those that the step's own wait announces. */
+    static List<Condition> listWarnings(Run run, RunNotes notes, Instant now) {
         RunConditions conditions = run.conditions();
         List<Condition> announced = new ArrayList<>(conditions.listFrom(RunConditions.Source.STEP));
         boolean isWorking = run.state().isDriven()
@@ -95,7 +97,12 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
                     .findFirst()
                     .ifPresent(announced::add);
         }
+        List<Condition> reboots = NetworkStatus.listConfirmed(notes).stream()
+                .filter(sighting -> sighting.mayBeReboot(now))
+                .map(sighting -> sighting.fault().toCondition())
+                .toList();
         return VisibleConditions.listReported(run, notes, Condition.Audience.CLUSTER).stream()
+                .filter(warning -> !reboots.contains(warning))
                 .filter(warning -> warning.effect() == Effect.WARN && warning.concern() != Concern.SCHEDULE)
                 .filter(warning ->
                         announced.stream().noneMatch(own -> own.code().equals(warning.code())))

@@ -129,7 +129,7 @@ public class WaitMonitor {
         Map<String, String> open = new HashMap<>();
         Map<String, Map.Entry<Run, RunWait>> begun = new LinkedHashMap<>();
         for (Run run : runs.listActive()) {
-            for (Condition warning : RunWait.listWarnings(run, notes.open(run.id()))) {
+            for (Condition warning : RunWait.listWarnings(run, notes.open(run.id()), clock.instant())) {
                 String key = run.id() + "/" + warning.code();
                 if (announced.containsKey(key)) {
                     open.put(key, announced.get(key));

@@ -20,7 +20,10 @@ import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.plan.model.SamplePlans;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +79,7 @@ class WarningAlertTest {
         assertThat(findAlert(working).orElseThrow().reason()).contains("The link is cut");
 
         Run paused = working.advanceTo(new RunState.Running(0).paused("Later"), Instant.EPOCH);
-        assertThat(RunWait.listWarnings(paused, notes))
+        assertThat(RunWait.listWarnings(paused, notes, Instant.EPOCH.plusSeconds(20)))
                 .extracting(Condition::code)
                 .containsExactly("SITES_CUT_OFF", "REPAIRS_PAUSED_TOO_LONG");
     }
@@ -93,6 +96,7 @@ class WarningAlertTest {
         List<NetworkFault> down = List.of(new NetworkFault(NetworkFault.Kind.NODE_DOWN, "It is down", "Start it", ""));
         NetworkStatus.recordCheck(notes, down, true, Instant.EPOCH);
         NetworkStatus.recordCheck(notes, down, true, Instant.EPOCH.plusSeconds(20));
+        assertThat(findAlert(working)).as("It may be a reboot").isEmpty();
         Map<String, String> open = createMonitor(working).compareWarnings(Map.of());
         WaitMonitor later = createMonitor(working.advanceTo(new RunState.Running(1), Instant.EPOCH));
         assertThat(later.compareWarnings(open)).isEqualTo(open);
@@ -130,11 +134,19 @@ class WarningAlertTest {
                 return notes;
             }
         };
-        return new WaitMonitor(runs, null, null, audit, null, answers, store, null);
+        return new WaitMonitor(
+                runs,
+                null,
+                null,
+                audit,
+                null,
+                answers,
+                store,
+                Clock.fixed(Instant.EPOCH.plus(Duration.ofMinutes(15)), ZoneOffset.UTC));
     }
 
     private Optional<RunWait> findAlert(Run run) {
-        return RunWait.listWarnings(run, notes).stream()
+        return RunWait.listWarnings(run, notes, Instant.EPOCH.plusSeconds(20)).stream()
                 .findFirst()
                 .flatMap(warning -> RunWait.ofWarning(warning, run.state(), STEPS));
     }
