@@ -52,8 +52,6 @@ def work(bootstrap: str, generation: str, group: str = GROUP) -> None:
     producer = Producer(login(bootstrap, "web") | {"enable.idempotence": True})
     consumer = Consumer(login(bootstrap, "web") | {"group.id": group, "auto.offset.reset": "earliest"})
     role = os.environ.get("CLICKS_ROLE")
-    # A leader trial awaits only producers with a record a second in each partition.
-    pause = 0.1 if group in ("firewalled", "nameless") else 0.4
     if role != "producer":
         consumer.subscribe([TOPIC])
     for number in itertools.count():
@@ -62,7 +60,7 @@ def work(bootstrap: str, generation: str, group: str = GROUP) -> None:
         if role != "consumer":
             producer.produce(TOPIC, f"librdkafka-{generation}.{number}", on_delivery=report_delivery)
         producer.poll(0)
-        for message in consumer.consume(1000, pause):
+        for message in consumer.consume(1000, 0.4):
             if message.error():
                 report("consumer_error", str(message.error()))
             else:

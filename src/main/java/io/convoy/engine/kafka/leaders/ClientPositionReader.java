@@ -12,13 +12,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
@@ -55,12 +61,41 @@ record ClientPositionReader(Admin admin, ClusterStateReader.FutureAwaiter awaite
         awaiter.await(admin.listGroups(ListGroupsOptions.forConsumerGroups()).all(), "listing groups")
                 .forEach(group ->
                         request.put(group.groupId(), new ListConsumerGroupOffsetsSpec().topicPartitions(partitions)));
-        awaiter.await(admin.listConsumerGroupOffsets(request).all(), "asking for groups' offsets")
-                .forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
-                    if (offset != null) {
-                        sink.accept(partition, new ClientPosition(Kind.GROUP, "group:" + group, offset.offset()));
-                    }
-                }));
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> committed = new TreeMap<>(
+                awaiter.await(admin.listConsumerGroupOffsets(request).all(), "asking for groups' offsets"));
+        committed.values().removeIf(offsets -> offsets.values().stream().allMatch(Objects::isNull));
+        if (committed.isEmpty()) {
+            return;
+        }
+        var descriptions =
+                admin.describeConsumerGroups(List.copyOf(committed.keySet())).describedGroups();
+        committed.forEach((group, offsets) -> {
+            Map<TopicPartition, String> members = awaitMembers(Objects.requireNonNull(descriptions.get(group)));
+            offsets.forEach((partition, offset) -> {
+                if (offset != null) {
+                    sink.accept(
+                            partition,
+                            new ClientPosition(
+                                    Kind.GROUP,
+                                    "group:" + group,
+                                    offset.offset(),
+                                    Optional.ofNullable(members.get(partition))));
+                }
+            });
+        });
+    }
+
+    private Map<TopicPartition, String> awaitMembers(KafkaFuture<ConsumerGroupDescription> group) {
+        try {
+            Map<TopicPartition, String> members = new HashMap<>();
+            awaiter.await(group, "describing a group").members().forEach(member -> member.assignment()
+                    .topicPartitions()
+                    .forEach(partition -> members.put(partition, member.consumerId())));
+            return members;
+        } catch (UnreachableKafkaException e) {
+            // The group may just have been deleted. Without known members, it is tried on every partition.
+            return Map.of();
+        }
     }
 
     /** Under {@code transaction.version} 2, each transaction raises the epoch and restarts the sequence numbers. */

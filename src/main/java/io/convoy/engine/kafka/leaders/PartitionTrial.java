@@ -7,14 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Compares the clients of one partition before and after a new broker becomes its leader. It performs no I/O.
  *
  * @param since when the partition was first sampled, or first seen with its new leader
- * @param tracks all clients before the election; afterwards only those that must advance
+ * @param tracks all clients before the election; afterwards without idle groups
  * @param dueOffset the end of the records that groups have had time to commit when the trial is overdue
  */
 record PartitionTrial(
@@ -40,29 +39,55 @@ record PartitionTrial(
      * The samples of one client.
      *
      * @param changes the number of changes in this stage; before the election, only those without a long pause between them
-     * @param rate the writes before the election; empty for a group
+     * @param rate the writes before the election, until the {@link ClientJudge} has decided; empty for a group
+     * @param excused present once the partition no longer waits for this client
      */
-    record Track(ClientPosition position, int changes, Instant changedAt, Optional<WriteRate> rate) {
+    record Track(
+            ClientPosition position,
+            int changes,
+            Instant changedAt,
+            Optional<WriteRate> rate,
+            Optional<Boolean> excused) {
 
         Track(ClientPosition position, int changes, Instant changedAt) {
-            this(position, changes, changedAt, Optional.empty());
+            this(position, changes, changedAt, Optional.empty(), Optional.empty());
         }
 
         Track advance(ClientPosition current, Stage stage, Instant now) {
             long distance = Math.abs(current.value() - position.value());
             Optional<WriteRate> newRate = stage == Stage.BEFORE_ELECTION && position.kind() != Kind.GROUP
                     ? Optional.of(rate.orElse(WriteRate.begin(now)).add(distance, now))
-                    : Optional.empty();
+                    : rate;
             return distance == 0
-                    ? new Track(position, changes, changedAt, newRate)
-                    : new Track(current, stage == Stage.ELECTED || isRecent(now) ? changes + 1 : 1, now, newRate);
+                    ? new Track(position, changes, changedAt, newRate, excused)
+                    : new Track(
+                            current, stage == Stage.ELECTED || isRecent(now) ? changes + 1 : 1, now, newRate, excused);
         }
 
         /** A group needs no rate, because the partition shows whether it has anything to read. */
         boolean isExpectedToAdvance(Instant now) {
             return changes >= 2
                     && isRecent(now)
-                    && rate.map(writes -> writes.isImprobable(PATIENCE)).orElse(true);
+                    && rate.map(writes -> Silence.isImprobable(List.of(new Silence(writes, PATIENCE))))
+                            .orElse(true);
+        }
+
+        /** Groups and busy watermarks must advance in this partition. The others are judged together with other partitions. */
+        Track afterElection(Instant now) {
+            boolean isRequired = position.kind() != Kind.PRODUCER && isExpectedToAdvance(now);
+            return new Track(position, 0, now, isRequired ? Optional.empty() : rate, Optional.empty());
+        }
+
+        Track require() {
+            return new Track(position, changes, changedAt);
+        }
+
+        Track excuse() {
+            return new Track(position, changes, changedAt, Optional.empty(), Optional.of(true));
+        }
+
+        boolean isRequired() {
+            return rate.isEmpty() && excused.isEmpty();
         }
 
         /** A group's first commit may be for records from the old leader. */
@@ -98,10 +123,8 @@ record PartitionTrial(
                     Stage.ELECTED,
                     now,
                     updated.stream()
-                            .filter(track -> track.position.kind() == Kind.WRITES || track.isExpectedToAdvance(now))
-                            // The watermark of an idle partition counts as advanced. It is kept to tell whether groups
-                            // have anything to read.
-                            .map(track -> new Track(track.position, track.isExpectedToAdvance(now) ? 0 : 1, now))
+                            .filter(track -> track.position.kind() != Kind.GROUP || track.isExpectedToAdvance(now))
+                            .map(track -> track.afterElection(now))
                             .toList(),
                     findEnd(updated));
         }
@@ -118,23 +141,22 @@ record PartitionTrial(
                 .findFirst();
     }
 
-    /** Lists the clients that have used the new leader. The watermark is left out, because it depends on this partition's followers. */
+    /** Lists the clients that have used the new leader.  */
     List<ClientPosition> listProven() {
         return tracks.stream()
-                .filter(track ->
-                        stage == Stage.ELECTED && track.position.kind() != Kind.WRITES && track.hasUsedNewLeader())
+                .filter(track -> stage == Stage.ELECTED && track.hasUsedNewLeader())
                 .map(Track::position)
                 .toList();
     }
 
-    PartitionTrial withoutClients(Predicate<ClientPosition> isExempt) {
-        return new PartitionTrial(
-                topic,
-                partition,
-                stage,
-                since,
-                tracks.stream().filter(track -> !isExempt.test(track.position)).toList(),
-                dueOffset);
+    PartitionTrial withTracks(List<Track> judged) {
+        return new PartitionTrial(topic, partition, stage, since, judged, dueOffset);
+    }
+
+    boolean canPass(Instant now) {
+        return stage == Stage.ELECTED
+                && listAwaited(now).isEmpty()
+                && tracks.stream().allMatch(track -> track.rate.isEmpty());
     }
 
     /**
@@ -142,8 +164,9 @@ record PartitionTrial(
      * interruption can show only one of the two commits that a group needs.
      */
     PartitionTrial afterInterruption(Instant now) {
-        boolean haveAllAdvanced =
-                tracks.stream().allMatch(track -> hasAdvanced(track, now) || track.changedAt.equals(now));
+        boolean haveAllAdvanced = tracks.stream()
+                .filter(Track::isRequired)
+                .allMatch(track -> hasAdvanced(track, now) || track.changedAt.equals(now));
         return stage == Stage.ELECTED && haveAllAdvanced && !listAwaited(now).isEmpty()
                 ? new PartitionTrial(topic, partition, stage, now, tracks, dueOffset)
                 : this;
@@ -160,15 +183,15 @@ record PartitionTrial(
         return stage == Stage.ELECTED && !now.isBefore(since.plus(PATIENCE));
     }
 
-    /** Lists the clients that were advancing, and have not done so under the new leader. */
+    /** Lists the clients that must advance, and have not done so under the new leader. */
     List<ClientPosition> listAwaited(Instant now) {
         return tracks.stream()
-                .filter(track -> !hasAdvanced(track, now))
+                .filter(track -> track.isRequired() && !hasAdvanced(track, now))
                 .map(Track::position)
                 .toList();
     }
 
-    private boolean hasAdvanced(Track track, Instant now) {
+    boolean hasAdvanced(Track track, Instant now) {
         return track.hasUsedNewLeader()
                 || (track.position.kind() == Kind.GROUP && isOverdue(now) && hasReadDueRecords(track.position.value()));
     }

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/** The new brokers under whose leadership each producer or group has advanced. It is not tried there again. */
+/** The new brokers under whose leadership each producer or group member has advanced. It is not tried there again. */
 record ReachedBrokers(Map<String, Set<Integer>> byClient) {
 
     static final ReachedBrokers NONE = new ReachedBrokers(Map.of());
@@ -16,16 +17,27 @@ record ReachedBrokers(Map<String, Set<Integer>> byClient) {
     private static final int MAX_CLIENTS = 2_000;
 
     boolean contains(ClientPosition client, BrokerId broker) {
-        return byClient.getOrDefault(client.name(), Set.of()).contains(broker.value());
+        return client.findIdentity().map(byClient::get).orElse(Set.of()).contains(broker.value());
     }
 
-    ReachedBrokers with(Map<BrokerId, List<ClientPosition>> advanced) {
+    boolean containsAny(ClientPosition client) {
+        return client.findIdentity().filter(byClient::containsKey).isPresent();
+    }
+
+    ReachedBrokers with(Map<BrokerId, List<ClientPosition>> advanced, List<PartitionTrial> trials) {
         Map<String, Set<Integer>> merged = new TreeMap<>();
-        if (byClient.size() < MAX_CLIENTS) {
-            byClient.forEach((client, brokers) -> merged.put(client, new TreeSet<>(brokers)));
+        byClient.forEach((client, brokers) -> merged.put(client, new TreeSet<>(brokers)));
+        if (merged.size() >= MAX_CLIENTS) {
+            merged.keySet()
+                    .retainAll(trials.stream()
+                            .flatMap(trial -> trial.tracks().stream())
+                            .flatMap(track -> track.position().findIdentity().stream())
+                            .collect(Collectors.toSet()));
         }
-        advanced.forEach((broker, clients) -> clients.forEach(client ->
-                merged.computeIfAbsent(client.name(), unused -> new TreeSet<>()).add(broker.value())));
+        advanced.forEach((broker, clients) -> clients.stream()
+                .flatMap(client -> client.findIdentity().stream())
+                .forEach(identity -> merged.computeIfAbsent(identity, unused -> new TreeSet<>())
+                        .add(broker.value())));
         return new ReachedBrokers(merged);
     }
 }

@@ -65,18 +65,15 @@ record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials, Opti
             newLeader.ifPresent(broker ->
                     proven.computeIfAbsent(broker, unused -> new ArrayList<>()).addAll(sample.listProven()));
         });
-        ReachedBrokers reachedNow = reached.orElse(ReachedBrokers.NONE).with(proven);
+        ReachedBrokers reachedNow = reached.orElse(ReachedBrokers.NONE).with(proven, samples);
+        ClientJudge judge = new ClientJudge(samples, partitions, reachedNow, now);
 
         List<PartitionTrial> updated = new ArrayList<>();
         int passed = 0;
         for (PartitionTrial sample : samples) {
-            PartitionTrial sampled = partitions
-                    .getOrDefault(sample.id(), Optional.empty())
-                    .map(broker -> sample.withoutClients(client -> reachedNow.contains(client, broker)))
-                    .orElse(sample);
+            PartitionTrial sampled = judge.judge(sample);
             PartitionTrial trial = isOnTime ? sampled : sampled.afterInterruption(now);
-            boolean passes =
-                    trial.stage() == Stage.ELECTED && trial.listAwaited(now).isEmpty();
+            boolean passes = trial.canPass(now);
             passed += passes ? 1 : 0;
             updated.add(passes ? trial.pass() : trial);
         }
@@ -85,7 +82,10 @@ record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials, Opti
     }
 
     List<PartitionTrial> listOverdue() {
-        return trials.stream().filter(trial -> trial.isOverdue(sampledAt)).toList();
+        return trials.stream()
+                .filter(trial -> trial.isOverdue(sampledAt)
+                        && !trial.listAwaited(sampledAt).isEmpty())
+                .toList();
     }
 
     /** Returns what the reassignment must not do yet, given the partitions that now have replicas on both sides. */
@@ -96,6 +96,12 @@ record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials, Opti
                 .filter(trial -> trial.isReadyForElection(sampledAt))
                 .map(PartitionTrial::id)
                 .forEach(unready::remove);
-        return new ReassignmentScheduler.Holds(size - unpassed.size(), unready, unpassed);
+        // A partition whose producers' silence proves nothing yet makes room for another, which may add to the
+        // evidence.
+        int undecided = (int) trials.stream()
+                .filter(trial -> trial.isOverdue(sampledAt)
+                        && trial.listAwaited(sampledAt).isEmpty())
+                .count();
+        return new ReassignmentScheduler.Holds(size + undecided - unpassed.size(), unready, unpassed);
     }
 }

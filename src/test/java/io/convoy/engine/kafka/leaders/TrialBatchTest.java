@@ -167,6 +167,26 @@ class TrialBatchTest {
         }
     }
 
+    @Test
+    void aWorkingMemberDoesNotClearTheRestOfItsGroup() {
+        PartitionId other = new PartitionId("clicks", 1);
+        for (Optional<String> member : List.of(Optional.of("second"), Optional.<String>empty())) {
+            TrialBatch batch = TrialBatch.first(2);
+            for (int second = 0; second <= 34; second += 2) {
+                Optional<BrokerId> leader = second >= ELECTION ? NEW_LEADER : Optional.empty();
+                batch = batch.addSample(
+                        Map.of(PARTITION, leader, other, leader),
+                        Map.of(
+                                PARTITION,
+                                List.of(new ClientPosition(Kind.GROUP, "group", second, member.map(id -> "first"))),
+                                other,
+                                List.of(new ClientPosition(Kind.GROUP, "group", stopAtElection(second), member))),
+                        Instant.ofEpochSecond(1000L + second));
+            }
+            assertThat(batch.listOverdue()).extracting(PartitionTrial::id).containsExactly(other);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 10, 30})
     void clientsWhoseRecordsComeAtRandomTimesPass(int meanGapSeconds) {
@@ -178,7 +198,7 @@ class TrialBatchTest {
     }
 
     private static boolean failsByChance(Random random, int meanGapSeconds) {
-        long[] ends = new long[35];
+        long[] ends = new long[67];
         for (double time = meanGapSeconds * random.nextExponential();
                 time < ends.length;
                 time += meanGapSeconds * random.nextExponential()) {
@@ -192,6 +212,10 @@ class TrialBatchTest {
                     Map.of(PARTITION, second >= ELECTION ? NEW_LEADER : Optional.empty()),
                     positionsAt(second, written, written, time -> written.applyAsLong(time / 5 * 5)),
                     Instant.ofEpochSecond(1000L + second));
+            if (batch.selectUnpassed(List.of(PARTITION)).isEmpty()
+                    || !batch.listOverdue().isEmpty()) {
+                break;
+            }
         }
         return !batch.listOverdue().isEmpty();
     }
@@ -232,7 +256,7 @@ class TrialBatchTest {
                 List.of(
                         new ClientPosition(Kind.WRITES, "writes", writes.applyAsLong(second)),
                         new ClientPosition(Kind.PRODUCER, "producer", producer.applyAsLong(second)),
-                        new ClientPosition(Kind.GROUP, "group", group.applyAsLong(second))));
+                        new ClientPosition(Kind.GROUP, "group", group.applyAsLong(second), Optional.of("first"))));
     }
 
     private static long advanceSteadily(long second) {

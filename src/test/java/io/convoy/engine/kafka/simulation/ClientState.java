@@ -33,14 +33,14 @@ interface ClientState {
     Map<String, Boolean> readRequestCounters(String host);
 
     /** Describes a group with one member, which gets another id and host at each restart. */
-    static ConsumerGroupDescription describeStableGroup(String name, int restarts) {
+    static ConsumerGroupDescription describeStableGroup(String name, int restarts, Set<TopicPartition> assigned) {
         MemberDescription member = new MemberDescription(
                 name + "-" + restarts,
                 Optional.empty(),
                 Optional.empty(),
                 name,
                 "/127.47.9." + (1 + restarts),
-                new MemberAssignment(Set.of()),
+                new MemberAssignment(assigned),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());

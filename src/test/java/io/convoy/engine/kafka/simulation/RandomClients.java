@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -195,7 +196,13 @@ final class RandomClients implements ClientState {
 
     @Override
     public ConsumerGroupDescription describeGroup(String name) {
-        return ClientState.describeStableGroup(name, askCoordinator(name).restarts);
+        RandomClient client = askCoordinator(name);
+        return ClientState.describeStableGroup(
+                name,
+                client.restarts,
+                client.committed.keySet().stream()
+                        .map(partition -> partition.id)
+                        .collect(Collectors.toSet()));
     }
 
     @Override

@@ -52,7 +52,14 @@ final class VirtualApplications implements ClientState {
 
     @Override
     public ConsumerGroupDescription describeGroup(String name) {
-        return ClientState.describeStableGroup(name, restarts);
+        return ClientState.describeStableGroup(
+                name,
+                restarts,
+                kafka.topics.values().stream()
+                        .filter(topic -> findOwner(topic.name()).equals(name))
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(partition -> partition.id)
+                        .collect(Collectors.toSet()));
     }
 
     @Override
