@@ -40,8 +40,30 @@ public record OwnRecordScanner(MirrorRoute route, TopicLogs source, TopicLogs de
      * Every copy from {@code copyOffset} on has its original at {@code sourceOffset} or later.
      *
      * @param ids a hash of the ids of both topics
+     * @param unstable a later position, which an open transaction kept the scan from reaching
      */
-    record ScanPosition(int ids, long sourceOffset, long copyOffset) {}
+    record ScanPosition(int ids, long sourceOffset, long copyOffset, Optional<Mark> unstable) {
+
+        /** Advances to the last stable offset, because the records behind it cannot be compared yet. */
+        ScanPosition advance(Mark end, long stable) {
+            if (stable >= end.copyOffset()) {
+                return end.toPosition(ids);
+            }
+            Optional<Mark> passed = unstable.filter(mark -> mark.copyOffset() <= stable);
+            return new ScanPosition(
+                    ids,
+                    passed.map(Mark::sourceOffset).orElse(sourceOffset),
+                    Math.max(copyOffset, stable),
+                    Optional.of(passed.isPresent() ? end : unstable.orElse(end)));
+        }
+    }
+
+    /** MirrorMaker's offset in the source, and the copy's end just afterwards. */
+    record Mark(long sourceOffset, long copyOffset) {
+        ScanPosition toPosition(int ids) {
+            return new ScanPosition(ids, sourceOffset, copyOffset, Optional.empty());
+        }
+    }
 
     /** Brings the ownership of these topics of the source up to date. Nothing is read before the first {@link #scan}. */
     public TopicOwnership refresh(Predicate<String> topics) {
@@ -56,6 +78,7 @@ public record OwnRecordScanner(MirrorRoute route, TopicLogs source, TopicLogs de
         // In this order, each reading includes all records that the one before it refers to.
         Function<PartitionId, Optional<Long>> copied = destination.readCopiedOffsets(route.source());
         Map<PartitionId, LogSpan> copies = destination.readLogs();
+        Map<PartitionId, Long> stable = destination.readStableOffsets();
         Map<String, String> copyIds = destination.readTopicIds();
         Map<String, String> sourceIds = source.readTopicIds();
         TopicOwnership ownership = TopicOwnership.load(notes).withOwnRecords(Map.of(), copyIds, copies);
@@ -67,24 +90,25 @@ public record OwnRecordScanner(MirrorRoute route, TopicLogs source, TopicLogs de
                 .ifPresent(topic -> {
                     PartitionId original = new PartitionId(topic, copy.partition());
                     int ids = Objects.hash(sourceIds.get(topic), copyIds.get(copy.topic()));
-                    ScanPosition previous = positions.put(
-                            original.toString(),
-                            new ScanPosition(ids, copied.apply(original).orElse(0L), log.end()));
-                    if (previous != null
-                            && previous.ids() == ids
-                            && log.lagFrom(previous.copyOffset()) > 0
-                            && !ownership.hasOwnRecordBefore(copy, log.end())) {
+                    Mark end = new Mark(copied.apply(original).orElse(0L), log.end());
+                    ScanPosition previous = positions.get(original.toString());
+                    if (previous == null || previous.ids() != ids) {
+                        positions.put(original.toString(), end.toPosition(ids));
+                        return;
+                    }
+                    positions.put(original.toString(), previous.advance(end, stable.getOrDefault(copy, 0L)));
+                    if (log.lagFrom(previous.copyOffset()) > 0) {
                         grown.put(original, previous);
                     }
                 }));
         ownership
-                .withOwnRecords(grown.isEmpty() ? Map.of() : findOwnRecords(grown), copyIds, copies)
+                .withOwnRecords(grown.isEmpty() ? Map.of() : findOwnRecords(grown, ownership), copyIds, copies)
                 .save(notes);
         notes.put(KEY, new ScanPositions(positions));
         return positions.size();
     }
 
-    private Map<PartitionId, Long> findOwnRecords(Map<PartitionId, ScanPosition> grown) {
+    private Map<PartitionId, Long> findOwnRecords(Map<PartitionId, ScanPosition> grown, TopicOwnership ownership) {
         Set<PartitionId> written = destination.listPartitionsWithKnownClients(
                 grown.keySet().stream().map(route::toCopy).collect(Collectors.toSet()), route.source());
         Map<PartitionId, Long> found = new HashMap<>();
@@ -103,7 +127,10 @@ public record OwnRecordScanner(MirrorRoute route, TopicLogs source, TopicLogs de
                     .forEach(partition -> Optional.ofNullable(
                                     grown.get(partition.original().id()))
                             .ifPresent(position -> checks.add(new OwnRecordCheck(partition, position))));
-            checks.sort(Comparator.comparingLong(OwnRecordCheck::countOffsets));
+            // Partitions with known records come last, so that released writers do not use up the comparisons.
+            checks.sort(Comparator.comparing((OwnRecordCheck check) ->
+                            ownership.hasOwnRecordBefore(check.toRange().partition(), Long.MAX_VALUE))
+                    .thenComparingLong(OwnRecordCheck::countOffsets));
             long offsets = 0;
             for (OwnRecordCheck check : checks) {
                 offsets += check.countOffsets();

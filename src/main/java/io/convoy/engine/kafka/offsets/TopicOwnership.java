@@ -13,7 +13,6 @@ import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.StartService;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,8 +44,13 @@ public record TopicOwnership(
      * The records of one copy that the source does not have.
      *
      * @param before for each partition, an offset before which such a record lies
+     * @param until for each partition, its end when the latest such record was found
      */
-    record OwnRecords(String topicId, Map<Integer, Long> before) {}
+    record OwnRecords(String topicId, Map<Integer, Long> before, Optional<Map<Integer, Long>> until) {
+        long findEnd(int partition) {
+            return until.orElse(before).getOrDefault(partition, 0L);
+        }
+    }
 
     /** Records the releases that follow from the run's position. */
     public static void record(Position position, RunNotes notes) {
@@ -105,16 +109,22 @@ public record TopicOwnership(
         Map<String, OwnRecords> known = written.orElse(Map.of());
         copies.forEach((copy, log) -> {
             String id = topicIds.getOrDefault(copy.topic(), TopicLogs.NO_ID);
-            findOwnRecords(copy)
-                    .filter(before -> before > log.start()
-                            && Objects.requireNonNull(known.get(copy.topic()))
-                                    .topicId()
-                                    .equals(id))
-                    .or(() -> Optional.ofNullable(found.get(copy)))
-                    .ifPresent(
-                            before -> topics.computeIfAbsent(copy.topic(), name -> new OwnRecords(id, new TreeMap<>()))
-                                    .before()
-                                    .put(copy.partition(), before));
+            int index = copy.partition();
+            Optional<OwnRecords> kept = Optional.ofNullable(known.get(copy.topic()))
+                    .filter(records -> records.topicId().equals(id) && records.findEnd(index) > log.start());
+            Optional<Long> latest = Optional.ofNullable(found.get(copy));
+            kept.map(records -> records.before().get(index)).or(() -> latest).ifPresent(before -> {
+                OwnRecords records = topics.computeIfAbsent(
+                        copy.topic(), name -> new OwnRecords(id, new TreeMap<>(), Optional.of(new TreeMap<>())));
+                // Once the first record has expired, the next may lie anywhere.
+                records.before().put(index, Math.max(before, log.start() + 1));
+                records.until()
+                        .orElseThrow()
+                        .put(
+                                index,
+                                latest.map(offset -> Math.max(offset, log.end()))
+                                        .orElseGet(() -> kept.orElseThrow().findEnd(index)));
+            });
         });
         return new TopicOwnership(all, services, ofApplications, Optional.of(topics));
     }

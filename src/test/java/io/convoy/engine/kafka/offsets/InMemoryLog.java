@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.connection.RecordLogs;
 import io.convoy.engine.kafka.connection.TopicLogs;
 import io.convoy.engine.kafka.model.LogBounds;
 import io.convoy.engine.kafka.model.LogRange;
+import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.RecordDigest;
 import java.util.ArrayList;
@@ -21,21 +22,22 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A cluster with one partition, in which tests place records at any offsets. It counts what is read. */
-final class InMemoryLog implements RecordLogs {
-    static final PartitionId PARTITION = new PartitionId("orders", 0);
+public final class InMemoryLog implements RecordLogs {
+    public static final PartitionId PARTITION = new PartitionId("orders", 0);
 
-    final TreeMap<Long, RecordDigest> records = new TreeMap<>();
+    public final TreeMap<Long, RecordDigest> records = new TreeMap<>();
     final List<OffsetSync> syncs = new ArrayList<>();
     long start;
     long end;
     long copied;
+    long openTransaction = Long.MAX_VALUE;
     boolean isCompacted;
     boolean hasBrokerTime;
     boolean hasOtherProducer;
     long recordsRead;
 
     /** Appends a record, and returns its offset. */
-    long append(long timestamp, long key, long value) {
+    public long append(long timestamp, long key, long value) {
         records.put(
                 end,
                 new RecordDigest(
@@ -52,7 +54,7 @@ final class InMemoryLog implements RecordLogs {
         records.headMap(offset).clear();
     }
 
-    void compactBefore(long offset) {
+    public void compactBefore(long offset) {
         isCompacted = true;
         Set<Long> keys = new HashSet<>();
         records.headMap(offset, false).descendingMap().values().removeIf(record -> !keys.add(record.key()));
@@ -61,6 +63,10 @@ final class InMemoryLog implements RecordLogs {
     TopicLogs asTopicLogs() {
         return Stubs.create(TopicLogs.class, (method, arguments) -> switch (method) {
             case "openRecords" -> this;
+            case "readLogs" -> Map.of(PARTITION, new LogSpan(start, end));
+            case "readStableOffsets" -> Map.of(PARTITION, Math.min(end, openTransaction));
+            case "readTopicIds" -> Map.of(PARTITION.topic(), "id");
+            case "listPartitionsWithKnownClients" -> Set.of();
             case "readCopiedOffsets" -> (Function<PartitionId, Optional<Long>>) partition -> Optional.of(copied);
             case "listTopicsWithOtherProducers" -> hasOtherProducer ? Set.of(PARTITION.topic()) : Set.of();
             default -> throw new AssertionError(method);
@@ -69,7 +75,8 @@ final class InMemoryLog implements RecordLogs {
 
     @Override
     public Map<PartitionId, LogBounds> readBounds(Set<String> topics) {
-        return Map.of(PARTITION, new LogBounds(start, end, false, isCompacted));
+        return Map.of(
+                PARTITION, new LogBounds(start, Math.min(end, openTransaction), openTransaction < end, isCompacted));
     }
 
     @Override
