@@ -145,8 +145,11 @@ public final class MirroredSourceGuard implements DeletionGuard {
         if (!accessDifferences.isEmpty()) {
             remedies.add("Resolve the differences in access.");
         }
-        if (!incompleteCopies.isEmpty() || !samples.differences().isEmpty()) {
+        if (!incompleteCopies.keySet().stream().allMatch(history::isBeingCompared)
+                || !samples.differences().isEmpty()) {
             remedies.add(MirrorHistory.REMEDY);
+        } else if (!incompleteCopies.isEmpty()) {
+            remedies.add(MirrorHistory.COMPARISON_REMEDY);
         }
         if (!backlog.isEmpty()
                 || !ends.listChangedWithin(run.quiet(), context.now()).isEmpty()) {

@@ -79,7 +79,7 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize, B
                         Severity.WARNING,
                         "tombstones",
                         "The first copy may outlast the tombstones of " + MigrationBlocker.abbreviateList(names)
-                                + ". Their copies could keep deleted keys, and Convoy cannot compare large partitions.",
+                                + ". Their copies could keep deleted keys, so their clients would wait until Convoy has read them again.",
                         "Before the run, raise delete.retention.ms of these topics to at least "
                                 + DurationText.format(needed) + "."));
     }

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The objections to moving clients to topics whose copies are incomplete, except those that are waived. */
-public record IncompleteCopies(Map<String, StepObjection> objectionsByTopic) {
+public record IncompleteCopies(Map<String, StepObjection> objectionsByTopic, boolean areAllBeingCompared) {
 
-    public static final IncompleteCopies NONE = new IncompleteCopies(Map.of());
+    public static final IncompleteCopies NONE = new IncompleteCopies(Map.of(), false);
 
     /** The name of the gates' proof, whose waiver covers all topics. */
     public static final String PROOF = "mirror";
@@ -33,7 +33,7 @@ public record IncompleteCopies(Map<String, StepObjection> objectionsByTopic) {
         history.describeIncompleteCopies()
                 .forEach((topic, reason) -> objections.put(topic, StepObjection.waivable("topic", topic, reason)));
         objections.values().removeIf(objection -> StepObjections.isWaived(context, objection.name()));
-        return new IncompleteCopies(objections);
+        return new IncompleteCopies(objections, objections.keySet().stream().allMatch(history::isBeingCompared));
     }
 
     public boolean contains(String topic) {
@@ -42,9 +42,11 @@ public record IncompleteCopies(Map<String, StepObjection> objectionsByTopic) {
 
     public Optional<Outcome> raise(String destination, StepContext context, Duration checkAgainAfter) {
         return StepObjections.raise(
-                KafkaCode.MIRROR_MISSED_RECORDS,
+                areAllBeingCompared ? KafkaCode.MIRROR_KEYS_UNCOMPARED : KafkaCode.MIRROR_MISSED_RECORDS,
                 context,
-                "Consumers would miss records in " + destination + ". " + MirrorHistory.REMEDY,
+                areAllBeingCompared
+                        ? "Copies in " + destination + " may keep deleted keys. " + MirrorHistory.COMPARISON_REMEDY
+                        : "Consumers would miss records in " + destination + ". " + MirrorHistory.REMEDY,
                 List.copyOf(objectionsByTopic.values()),
                 checkAgainAfter);
     }

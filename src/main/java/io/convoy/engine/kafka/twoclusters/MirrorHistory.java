@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The ids and offsets of the mirrored topics, stored with the run from the start of MirrorMaker on. It remembers which
@@ -22,13 +24,19 @@ import java.util.TreeMap;
  *
  * @param since the time of the first reading
  * @param initialCopy whether MirrorMaker has yet to catch up for the first time
+ * @param uncompared the topics with no known problem whose keys are still being compared
  */
-public record MirrorHistory(Instant since, boolean initialCopy, Map<String, TopicHistory> topics) {
+public record MirrorHistory(
+        Instant since, boolean initialCopy, Map<String, TopicHistory> topics, Optional<Set<String>> uncompared) {
 
     /** What the operator can do about an incomplete copy. */
     public static final String REMEDY =
             "MirrorMaker does not repair an incomplete copy: roll back and start again while"
                     + " that is possible, or have the topic's owner restore the missing records in the destination.";
+
+    /** What the operator can do about a copy whose keys are still being compared. */
+    public static final String COMPARISON_REMEDY =
+            "Wait until Convoy has compared the keys; the step continues by itself.";
 
     private static final NoteKey<MirrorHistory> KEY = new NoteKey<>("kafka/mirror-history", MirrorHistory.class);
 
@@ -59,11 +67,19 @@ public record MirrorHistory(Instant since, boolean initialCopy, Map<String, Topi
                     : topics.getOrDefault(name, TopicHistory.NEW);
             topics.put(name, detector.update(name, history, partitions));
         });
-        new MissedTombstoneDetector(reading, isInitialCopy, context.now())
-                .findProblems(topics, context.notes())
+        MissedTombstoneDetector.Result tombstones =
+                new MissedTombstoneDetector(reading, context.notes(), context.now()).detect(topics, isInitialCopy);
+        tombstones
+                .problems()
                 .forEach((name, problem) -> topics.computeIfPresent(name, (key, topic) -> topic.addDoubt(problem)));
-        MirrorHistory updated =
-                new MirrorHistory(previous.map(MirrorHistory::since).orElse(context.now()), isInitialCopy, topics);
+        Set<String> uncompared = new TreeSet<>(tombstones.suspects());
+        uncompared.removeIf(
+                name -> Objects.requireNonNull(topics.get(name)).findProblem().isPresent());
+        MirrorHistory updated = new MirrorHistory(
+                previous.map(MirrorHistory::since).orElse(context.now()),
+                isInitialCopy,
+                topics,
+                Optional.of(uncompared));
         context.notes().put(KEY, updated);
         context.notes().putMeasurement(KEY.text(), updated.toMeasurement(context.now()));
         return updated;
@@ -77,8 +93,19 @@ public record MirrorHistory(Instant since, boolean initialCopy, Map<String, Topi
         return problems;
     }
 
+    /** Returns whether nothing but an unfinished comparison of keys speaks against the topic's copy. */
+    public boolean isBeingCompared(String topic) {
+        return uncompared.orElse(Set.of()).contains(topic);
+    }
+
     private Map<String, String> describeProblems() {
         Map<String, String> problems = new TreeMap<>();
+        uncompared
+                .orElse(Set.of())
+                .forEach(
+                        name -> problems.put(
+                                name,
+                                "Its copy may have lagged for longer than delete.retention.ms. Wait until Convoy has compared its keys"));
         topics.forEach((name, topic) -> topic.findProblem().ifPresent(problem -> problems.put(name, problem)));
         return problems;
     }

@@ -79,7 +79,8 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
                 .filter(partition -> !incomplete.containsKey(partition.topic()))
                 .count();
         List<String> evidence = new ArrayList<>();
-        incomplete.forEach((topic, reason) -> evidence.add("The copy of " + topic + " is incomplete: " + reason));
+        incomplete.forEach((topic, reason) -> evidence.add("The copy of " + topic
+                + (history.isBeingCompared(topic) ? " is not proven yet: " : " is incomplete: ") + reason));
         evidence.add("MirrorMaker has copied " + (incomplete.isEmpty() ? "all " : "the other ")
                 + Plurals.format(copiedCount, "partition") + " of " + step.source()
                 + (step.behind() == 0

@@ -80,6 +80,12 @@ public enum KafkaCode implements ConditionCode {
             "Check the new topics",
             "Correct what keeps Convoy from moving the new topics' replicas off the old brokers."),
 
+    MIRROR_KEYS_UNCOMPARED(
+            Effect.CLOSE_GATE,
+            Concern.SCHEDULE,
+            "Wait for the comparison of keys",
+            "Convoy compares compacted topics whose copies have lagged, and then continues by itself."),
+
     MIRROR_MISSED_RECORDS(
             Effect.CLOSE_GATE,
             Concern.DATA,

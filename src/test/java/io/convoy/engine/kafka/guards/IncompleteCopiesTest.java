@@ -6,9 +6,12 @@ import io.convoy.engine.kafka.connection.AccessRules;
 import io.convoy.engine.kafka.connection.TopicLogs;
 import io.convoy.engine.kafka.guards.SimulatedKafka.Topic;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.sharedcluster.PlannedTarget;
+import io.convoy.engine.kafka.twoclusters.IncompleteCopies;
+import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.condition.KafkaCode;
@@ -92,14 +95,38 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
 
     @ParameterizedTest
     @CsvSource({"0, 1000000, false", "2, 500, false", "2, 1000, false", "2, 1000000, true"})
-    void aCompactedTopicIsAnObjectionIfItMayHaveLaggedForADayAndIsTooLargeToCompare(
-            int days, long end, boolean isObjection) {
+    void aCompactedTopicThatMayHaveLaggedForADayWaitsUntilItsKeysAreCompared(int days, long end, boolean isObjection) {
         orders.isCompacted = true;
         pollAt("follow-groups");
 
         now = now.plus(Duration.ofDays(days));
         orders.endOffset = end;
         copy(orders);
+
+        assertThat(at("stop-consumers").listObjections(proof())).hasSize(isObjection ? 1 : 0);
+        StepContext context = at("stop-consumers").context();
+        assertThat(IncompleteCopies.load(context)
+                        .raise("dc_new", context, Duration.ZERO)
+                        .toString())
+                .doesNotContain(MirrorHistory.REMEDY);
+
+        for (int poll = 0; poll < 10; poll++) {
+            pollAt("follow-groups");
+        }
+        assertObjections();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 500, true", "true, 500, false", "true, 499, true"})
+    void theKeysOfAReleasedWriterAreNotTakenForDeleted(boolean isReleased, long offsetOfKey, boolean isObjection) {
+        orders.isCompacted = true;
+        pollAt("follow-groups");
+        TopicOwnership.release(isReleased ? List.of("orders") : List.of(), notes);
+
+        now = now.plus(Duration.ofDays(2));
+        orders.endOffset = 600;
+        copy(orders);
+        destination.createTopic("orders", BROKERS).offsetOfOtherKey = offsetOfKey;
 
         assertThat(at("stop-consumers").listObjections(proof())).hasSize(isObjection ? 1 : 0);
     }

@@ -58,6 +58,7 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
 
         int transactionalProducers;
         boolean isCompacted;
+        long offsetOfOtherKey = -1;
         Duration tombstoneRetention = Duration.ofDays(1);
 
         /** The content of every record. */
@@ -313,7 +314,8 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
             Topic topic = Objects.requireNonNull(topics.get(range.partition().topic()));
             return LongStream.range(range.from(), Math.min(range.to(), topic.endOffset - topic.trailingMarkers))
                     .limit(range.limit())
-                    .mapToObj(offset -> new RecordDigest(offset, 0, false, 0, topic.content))
+                    .mapToObj(offset ->
+                            new RecordDigest(offset, 0, false, offset == topic.offsetOfOtherKey ? 1 : 0, topic.content))
                     .toList();
         }));
     }

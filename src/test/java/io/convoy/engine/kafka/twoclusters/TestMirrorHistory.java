@@ -4,6 +4,7 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /** Stores what the gate's proof would have found. */
 public final class TestMirrorHistory {
@@ -13,6 +14,9 @@ public final class TestMirrorHistory {
         notes.put(
                 new NoteKey<>("kafka/mirror-history", MirrorHistory.class),
                 new MirrorHistory(
-                        Instant.EPOCH, false, Map.of(topic, TopicHistory.NEW.withDamage("It was recreated"))));
+                        Instant.EPOCH,
+                        false,
+                        Map.of(topic, TopicHistory.NEW.withDamage("It was recreated")),
+                        Optional.empty()));
     }
 }
