@@ -197,10 +197,4 @@ final class LiveRecordLogs implements RecordLogs {
     private static long hash(long previous, byte @Nullable [] bytes) {
         return previous * 0x9E3779B97F4A7C15L + (bytes == null ? 1 : MurmurHash3.hash128x64(bytes)[0]);
     }
-
-    @Override
-    public void close() {
-        // Each read has returned its consumer.
-
-    }
 }

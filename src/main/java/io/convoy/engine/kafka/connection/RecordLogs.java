@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Reads records from many partitions of one cluster at once. A failed or incomplete read throws an exception. */
-public interface RecordLogs extends AutoCloseable {
+public interface RecordLogs {
     /** Reads the bounds of all partitions of these topics. Topics that do not exist are left out. */
     Map<PartitionId, LogBounds> readBounds(Set<String> topics);
 
@@ -23,7 +23,4 @@ public interface RecordLogs extends AutoCloseable {
      * handler returns true.
      */
     void scanOffsetSyncs(String source, Predicate<List<OffsetSync>> pageHandler);
-
-    @Override
-    void close();
 }

@@ -45,6 +45,6 @@ public interface TopicLogs extends LogReader {
     /** Lists the partitions with a producer that is certainly not MirrorMaker, even if its transactional ids are hidden. */
     Set<PartitionId> listPartitionsWithKnownClients(Set<PartitionId> partitions, String source);
 
-    /** Opens a reader of records, which the caller must close. */
+    /** Returns a reader of records. Each of its reads borrows a consumer, and returns it. */
     RecordLogs openRecords();
 }

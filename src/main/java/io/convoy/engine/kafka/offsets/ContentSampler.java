@@ -63,30 +63,29 @@ public record ContentSampler(MirrorRoute route, TopicLogs source, TopicLogs dest
     }
 
     Map<String, Result> compare(Set<String> topics, boolean isForward) {
-        try (OffsetTranslator translator = new OffsetTranslator(route, source, destination, isForward)) {
-            OffsetTranslator.Partitions partitions = translator.readPartitions(topics);
-            List<LogPosition> positions = partitions.mirrored().stream()
-                    .flatMap(ContentSampler::choosePositions)
-                    .toList();
-            Map<LogPosition, TranslatedOffset> starts = translator.translate(positions);
-            List<RecordSample> samples = positions.stream()
-                    .filter(starts::containsKey)
-                    .map(position -> new RecordSample(position, requireNonNull(starts.get(position))))
-                    .toList();
-            translator.runAll(samples);
+        OffsetTranslator translator = new OffsetTranslator(route, source, destination, isForward);
+        OffsetTranslator.Partitions partitions = translator.readPartitions(topics);
+        List<LogPosition> positions = partitions.mirrored().stream()
+                .flatMap(ContentSampler::choosePositions)
+                .toList();
+        Map<LogPosition, TranslatedOffset> starts = translator.translate(positions);
+        List<RecordSample> samples = positions.stream()
+                .filter(starts::containsKey)
+                .map(position -> new RecordSample(position, requireNonNull(starts.get(position))))
+                .toList();
+        translator.runAll(samples);
 
-            Map<String, Result> results = new TreeMap<>();
-            partitions
-                    .mirrored()
-                    .forEach(partition ->
-                            results.put(partition.original().id().topic(), new Result(0, 0, Optional.empty())));
-            samples.forEach(sample -> results.merge(sample.topic(), sample.result(), Result::plus));
-            positions.stream()
-                    .filter(position -> !starts.containsKey(position))
-                    .forEach(position ->
-                            results.remove(position.partition().original().id().topic()));
-            return results;
-        }
+        Map<String, Result> results = new TreeMap<>();
+        partitions
+                .mirrored()
+                .forEach(partition ->
+                        results.put(partition.original().id().topic(), new Result(0, 0, Optional.empty())));
+        samples.forEach(sample -> results.merge(sample.topic(), sample.result(), Result::plus));
+        positions.stream()
+                .filter(position -> !starts.containsKey(position))
+                .forEach(position ->
+                        results.remove(position.partition().original().id().topic()));
+        return results;
     }
 
     private static Stream<LogPosition> choosePositions(MirroredPartition partition) {

@@ -200,22 +200,21 @@ final class GroupTransfer {
                 .flatMap(Set::stream)
                 .flatMap(topic -> isForward ? Stream.of(topic) : route.findOriginal(topic).stream())
                 .collect(Collectors.toSet());
-        try (OffsetTranslator translator =
-                new OffsetTranslator(route, new LiveTopicLogs(source), new LiveTopicLogs(destination), isForward)) {
-            OffsetTranslator.Partitions partitions = translator.readPartitions(topics);
-            groups.forEach((name, group) -> translations.put(
-                    name,
-                    new GroupTranslation(
-                            toOffsets.apply(name, group), requireNonNull(topicsByGroup.get(name)), partitions)));
-            Map<LogPosition, TranslatedOffset> results = translator.translate(translations.values().stream()
-                    .flatMap(group -> group.positions().stream())
-                    .toList());
-            Set<LogPosition> interleaved = new HashSet<>(translator.findInterleaved(results));
-            if (isForward) {
-                interleaved.addAll(findPastOwnRecords(results, topics));
-            }
-            translations.values().forEach(group -> group.complete(results, interleaved));
+        OffsetTranslator translator =
+                new OffsetTranslator(route, new LiveTopicLogs(source), new LiveTopicLogs(destination), isForward);
+        OffsetTranslator.Partitions partitions = translator.readPartitions(topics);
+        groups.forEach((name, group) -> translations.put(
+                name,
+                new GroupTranslation(
+                        toOffsets.apply(name, group), requireNonNull(topicsByGroup.get(name)), partitions)));
+        Map<LogPosition, TranslatedOffset> results = translator.translate(translations.values().stream()
+                .flatMap(group -> group.positions().stream())
+                .toList());
+        Set<LogPosition> interleaved = new HashSet<>(translator.findInterleaved(results));
+        if (isForward) {
+            interleaved.addAll(findPastOwnRecords(results, topics));
         }
+        translations.values().forEach(group -> group.complete(results, interleaved));
         return translations;
     }
 

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  *     sync, the scan starts at the ends of the completely copied logs.
  * </ol>
  */
-final class OffsetTranslator implements AutoCloseable {
+final class OffsetTranslator {
     private final MirrorRoute route;
     private final TopicLogs destination;
     private final RecordLogs originals;
@@ -209,12 +209,5 @@ final class OffsetTranslator implements AutoCloseable {
                                 .map(partition -> partition.copy().id())
                                 .collect(Collectors.toSet()),
                         route.source());
-    }
-
-    @Override
-    public void close() {
-        try (copies) {
-            originals.close();
-        }
     }
 }

@@ -118,30 +118,28 @@ public record OwnRecordScanner(MirrorRoute route, TopicLogs source, TopicLogs de
                     .collect(Collectors.toMap(
                             Map.Entry::getKey, log -> log.getValue().end())));
         }
-        try (OffsetTranslator translator = new OffsetTranslator(route, source, destination, true)) {
-            List<OwnRecordCheck> checks = new ArrayList<>();
-            translator
-                    .readPartitions(
-                            grown.keySet().stream().map(PartitionId::topic).collect(Collectors.toSet()))
-                    .mirrored()
-                    .forEach(partition -> Optional.ofNullable(
-                                    grown.get(partition.original().id()))
-                            .ifPresent(position -> checks.add(new OwnRecordCheck(partition, position))));
-            // Partitions with known records come last, so that released writers do not use up the comparisons.
-            checks.sort(Comparator.comparing((OwnRecordCheck check) ->
-                            ownership.hasOwnRecordBefore(check.toRange().partition(), Long.MAX_VALUE))
-                    .thenComparingLong(OwnRecordCheck::countOffsets));
-            long offsets = 0;
-            for (OwnRecordCheck check : checks) {
-                offsets += check.countOffsets();
-                if (offsets > COMPARED_OFFSETS_PER_SCAN) {
-                    check.limitToLastOffset();
-                }
+        OffsetTranslator translator = new OffsetTranslator(route, source, destination, true);
+        List<OwnRecordCheck> checks = new ArrayList<>();
+        translator
+                .readPartitions(grown.keySet().stream().map(PartitionId::topic).collect(Collectors.toSet()))
+                .mirrored()
+                .forEach(partition -> Optional.ofNullable(
+                                grown.get(partition.original().id()))
+                        .ifPresent(position -> checks.add(new OwnRecordCheck(partition, position))));
+        // Partitions with known records come last, so that released writers do not use up the comparisons.
+        checks.sort(Comparator.comparing((OwnRecordCheck check) ->
+                        ownership.hasOwnRecordBefore(check.toRange().partition(), Long.MAX_VALUE))
+                .thenComparingLong(OwnRecordCheck::countOffsets));
+        long offsets = 0;
+        for (OwnRecordCheck check : checks) {
+            offsets += check.countOffsets();
+            if (offsets > COMPARED_OFFSETS_PER_SCAN) {
+                check.limitToLastOffset();
             }
-            translator.runAll(checks);
-            checks.forEach(check ->
-                    check.result().ifPresent(offset -> found.put(check.toRange().partition(), offset + 1)));
         }
+        translator.runAll(checks);
+        checks.forEach(check ->
+                check.result().ifPresent(offset -> found.put(check.toRange().partition(), offset + 1)));
         return found;
     }
 }

@@ -322,7 +322,4 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
 
     @Override
     public void scanOffsetSyncs(String source, Predicate<List<OffsetSync>> pageHandler) {}
-
-    @Override
-    public void close() {}
 }

@@ -100,7 +100,4 @@ public final class InMemoryLog implements RecordLogs {
             page -= 3;
         }
     }
-
-    @Override
-    public void close() {}
 }

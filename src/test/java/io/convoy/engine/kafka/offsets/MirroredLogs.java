@@ -65,12 +65,10 @@ final class MirroredLogs {
     }
 
     Optional<TranslatedOffset> translate(long offset, boolean isForward) {
-        try (OffsetTranslator translator =
-                new OffsetTranslator(ROUTE, source.asTopicLogs(), copy.asTopicLogs(), isForward)) {
-            LogPosition position =
-                    new LogPosition(translator.readPartitions(TOPICS).mirrored().get(0), offset);
-            return Optional.ofNullable(translator.translate(List.of(position)).get(position));
-        }
+        OffsetTranslator translator = new OffsetTranslator(ROUTE, source.asTopicLogs(), copy.asTopicLogs(), isForward);
+        LogPosition position =
+                new LogPosition(translator.readPartitions(TOPICS).mirrored().get(0), offset);
+        return Optional.ofNullable(translator.translate(List.of(position)).get(position));
     }
 
     ContentSampler.Result sample(boolean isForward) {
@@ -79,12 +77,10 @@ final class MirroredLogs {
     }
 
     GroupMove moveGroup(Map<PartitionId, OffsetAndMetadata> committed) {
-        try (OffsetTranslator translator =
-                new OffsetTranslator(ROUTE, source.asTopicLogs(), copy.asTopicLogs(), true)) {
-            GroupTranslation group = new GroupTranslation(committed, TOPICS, translator.readPartitions(TOPICS));
-            Map<LogPosition, TranslatedOffset> results = translator.translate(group.positions());
-            group.complete(results, translator.findInterleaved(results));
-            return group.toMove("new");
-        }
+        OffsetTranslator translator = new OffsetTranslator(ROUTE, source.asTopicLogs(), copy.asTopicLogs(), true);
+        GroupTranslation group = new GroupTranslation(committed, TOPICS, translator.readPartitions(TOPICS));
+        Map<LogPosition, TranslatedOffset> results = translator.translate(group.positions());
+        group.complete(results, translator.findInterleaved(results));
+        return group.toMove("new");
     }
 }
