@@ -79,10 +79,8 @@ class ReleaseUpgradeIT {
         List<String> differences = new ArrayList<>();
         for (JsonNode exchange : release.readJsonLines("requests.jsonl")) {
             String request = text(exchange, "request");
-            HttpResponse<String> response = replay(exchange, ids);
-            boolean isJson =
-                    response.headers().firstValue("Content-Type").orElse("").contains("json");
-            JsonNode answer = isJson ? Release.parse(response.body()) : TextNode.valueOf(response.body());
+            HttpResponse<String> response = replayBetweenPolls(exchange, ids);
+            JsonNode answer = parseAnswer(response);
             if (response.statusCode() == exchange.path("status").asInt()) {
                 differences.addAll(AnswerComparison.findDifferences(request, exchange.path("answer"), answer));
             } else {
@@ -94,6 +92,28 @@ class ReleaseUpgradeIT {
             }
         }
         assertExplained("answers", differences);
+    }
+
+    /** A waiting run is RUNNING during each of its polls, so a read that meets one is repeated. */
+    private static HttpResponse<String> replayBetweenPolls(JsonNode exchange, Map<String, String> ids) {
+        String request = text(exchange, "request");
+        return await(request + " between two polls")
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .atMost(Duration.ofMinutes(2))
+                .until(
+                        () -> replay(exchange, ids),
+                        response -> !request.startsWith("GET ")
+                                || AnswerComparison.findDifferences(
+                                                request, exchange.path("answer"), parseAnswer(response))
+                                        .stream()
+                                        .noneMatch(difference -> difference.endsWith("\"WAITING\" to \"RUNNING\"")));
+    }
+
+    private static JsonNode parseAnswer(HttpResponse<String> response) {
+        boolean isJson =
+                response.headers().firstValue("Content-Type").orElse("").contains("json");
+        return isJson ? Release.parse(response.body()) : TextNode.valueOf(response.body());
     }
 
     private static HttpResponse<String> replay(JsonNode exchange, Map<String, String> ids)

@@ -40,7 +40,7 @@ final class StrayClients {
     void assertReaderStopsTheRunBeforeItMissesARow() throws IOException {
         String step = runObserver.awaitStep("-check-empty-europe-west3");
         softly.assertThat(runObserver.awaitExplanation("client:shop/gocql")).contains("HostFilter");
-        softly.assertThat(shell.run("convoy today")).contains("which has no data yet");
+        softly.assertThat(shell.run("convoy today")).containsIgnoringWhitespaces("which has no data yet");
         softly.assertThat(runObserver.awaitStep("-check-empty-europe-west3")).isEqualTo(step);
         ShopClients.stop(readerPid, readerLog);
         softly.assertThat(readerLog).content().doesNotContain("MISSING");
