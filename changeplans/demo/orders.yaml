@@ -23,7 +23,7 @@ findings:
     remedy: "Nothing to do: the plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins; every row stays on the nodes where it is."
   - severity: NOTE
     subject: deleted rows
-    message: "Deleted rows can come back in archive, customers, orders, scratch, witness if a replica missed their deletion and was not repaired within gc_grace_seconds. The comparison's quorum reads, and its repairs of single partitions, copy such a row to other replicas, also in dc_old."
+    message: "Deleted rows can come back in archive, customers, orders, scratch, witness if a replica missed their deletion and was not repaired within gc_grace_seconds. The comparison's quorum reads and repairs copy such a row to other replicas, also in dc_old."
     remedy: "The move needs no repair first, and a repair would bring the same rows back. If deletions must hold, have the application repeat them."
   - severity: NOTE
     subject: client application/java

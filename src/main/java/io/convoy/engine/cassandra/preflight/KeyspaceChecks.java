@@ -62,7 +62,7 @@ final class KeyspaceChecks {
                 : Stream.of(PreflightCheck.note(
                         "deleted rows",
                         "Deleted rows can come back in " + keyspaces
-                                + " if a replica missed their deletion and was not repaired within gc_grace_seconds. The comparison's quorum reads, and its repairs of single partitions, copy such a row to other replicas, also in "
+                                + " if a replica missed their deletion and was not repaired within gc_grace_seconds. The comparison's quorum reads and repairs copy such a row to other replicas, also in "
                                 + migration.source() + ".",
                         "The move needs no repair first, and "
                                 + (migration.existingDatacenters().size() > 1
