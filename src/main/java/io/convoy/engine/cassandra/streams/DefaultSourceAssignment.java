@@ -27,6 +27,7 @@ public final class DefaultSourceAssignment {
     private final Map<TokenRange, Integer> indexByRange = new HashMap<>();
     private final Map<String, DefaultNodeReads> readsByTarget = new HashMap<>();
     private final Map<String, RangeReadSet> fullReadSets = new ConcurrentHashMap<>();
+    private final Map<String, KeyspaceRebuildWork.Reassignment> reassignments = new ConcurrentHashMap<>();
     private final BitSet unreadableRanges = new BitSet();
     private final double[] shares;
     private final String fingerprint;
@@ -95,6 +96,11 @@ public final class DefaultSourceAssignment {
 
     public List<OwnedRange> ranges() {
         return ring.ranges();
+    }
+
+    /** Returns the cache of the latest reassignment of each keyspace. */
+    Map<String, KeyspaceRebuildWork.Reassignment> reassignments() {
+        return reassignments;
     }
 
     ReplicaRing ring() {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,6 +31,13 @@ final class KeyspaceRebuildWork {
     private final Map<String, RangeReadSet> remainingByTarget = new HashMap<>();
     private final List<RebuildPlan.UncoveredRange> uncoveredRanges = new ArrayList<>();
 
+    /** The ranges for which other sources were chosen, with the inputs and the result by target. */
+    record Reassignment(
+            BitSet ranges,
+            Set<String> liveSources,
+            Map<String, RangeReadSet> completed,
+            Map<String, RangeReadSet> remaining) {}
+
     KeyspaceRebuildWork(KeyspaceToRebuild keyspaceToRebuild, StreamedRanges ledger, Set<String> liveSources) {
         this.keyspaceToRebuild = keyspaceToRebuild;
         this.liveSources = liveSources;
@@ -50,8 +58,39 @@ final class KeyspaceRebuildWork {
         }
         if (!rangesToReassign.isEmpty()) {
             remainingByTarget.replaceAll((target, reads) -> reads.copy());
-            rangesToReassign.stream().forEach(this::reassignRange);
+            reassignRanges(rangesToReassign);
         }
+    }
+
+    /** A rolling restart leaves thousands of such ranges, so a poll keeps each earlier choice whose inputs are unchanged. */
+    private void reassignRanges(BitSet ranges) {
+        DefaultSourceAssignment assignment = keyspaceToRebuild.defaultAssignment();
+        Map<String, RangeReadSet> completed = new HashMap<>();
+        remainingByTarget
+                .keySet()
+                .forEach(target -> completed.put(
+                        target,
+                        completedReads(target)
+                                .map(RangeReadSet::copy)
+                                .orElseGet(() -> new RangeReadSet(assignment.readsOf(target)))));
+        BitSet unchanged = new BitSet();
+        Reassignment previous = assignment.reassignments().get(keyspaceToRebuild.keyspace());
+        if (previous != null && previous.liveSources().equals(liveSources)) {
+            unchanged.or(previous.ranges());
+            previous.completed()
+                    .forEach((target, reads) ->
+                            unchanged.andNot(reads.findDifferingRanges(Objects.requireNonNull(completed.get(target)))));
+            previous.remaining()
+                    .forEach((target, reads) -> remainingReads(target).adoptRanges(unchanged, reads));
+        }
+        ranges.stream().filter(range -> !unchanged.get(range)).forEach(this::reassignRange);
+        BitSet covered = (BitSet) ranges.clone();
+        uncoveredRanges.forEach(uncovered -> covered.clear(assignment.indexOf(uncovered.range())));
+        assignment
+                .reassignments()
+                .put(
+                        keyspaceToRebuild.keyspace(),
+                        new Reassignment(covered, Set.copyOf(liveSources), completed, Map.copyOf(remainingByTarget)));
     }
 
     private RangeReadSet remainingDefaultReads(String target) {

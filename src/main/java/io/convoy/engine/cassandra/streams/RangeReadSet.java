@@ -67,6 +67,30 @@ final class RangeReadSet {
         substituteRangesBySource.values().removeIf(BitSet::isEmpty);
     }
 
+    /** Returns the indexes of the token ranges whose reads differ between the sets. */
+    BitSet findDifferingRanges(RangeReadSet other) {
+        BitSet ranges = new BitSet();
+        without(other).forEach((range, source) -> ranges.set(range));
+        other.without(this).forEach((range, source) -> ranges.set(range));
+        return ranges;
+    }
+
+    /** Replaces the reads of these token ranges with those of the other set. This set must have only default reads. */
+    void adoptRanges(BitSet ranges, RangeReadSet other) {
+        BitSet differing = (BitSet) defaultReadBits.clone();
+        differing.xor(other.defaultReadBits);
+        differing.stream()
+                .filter(readIndex -> ranges.get(defaults.rangeOf(readIndex)))
+                .forEach(defaultReadBits::flip);
+        other.substituteRangesBySource.forEach((source, substituted) -> {
+            BitSet adopted = (BitSet) substituted.clone();
+            adopted.and(ranges);
+            if (!adopted.isEmpty()) {
+                substituteRangesBySource.put(source, adopted);
+            }
+        });
+    }
+
     boolean containsRead(int range, String source) {
         int readIndex = defaults.findRead(range, source);
         return readIndex >= 0

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -92,6 +93,30 @@ class RebuildPlanTest {
                             .createQuorumCover(owned, SampleRebuildKeyspaces.rebuildNodes())
                             .isSatisfiedBy(ofRange))
                     .isTrue();
+        }
+    }
+
+    @Test
+    void keptChoicesGiveTheSameCallsAsAPlanFromScratch() {
+        List<KeyspaceToRebuild> orders = List.of(keyspaceToRebuild("orders", 24, 0));
+        List<Set<String>> liveSets = List.of(Set.of("s1", "s3"), Set.of("s1", "s2"), Set.of("s1"), ALL_UP);
+        Random random = new Random(1);
+        StreamedRanges ledger = new StreamedRanges(orders);
+        for (int poll = 0; poll < 200; poll++) {
+            Set<String> live = liveSets.get(poll / 5 % liveSets.size());
+            List<KeyspaceToRebuild> fresh = List.of(keyspaceToRebuild("orders", 24, 0));
+
+            Map<String, List<RebuildCall>> calls = calls(orders, ledger, live, 300);
+
+            assertThat(calls)
+                    .isEqualTo(calls(
+                            fresh, StreamedRanges.restore(fresh, ledger.toStored(HOST_IDS), HOST_IDS), live, 300));
+            calls.getOrDefault(TARGETS.get(random.nextInt(3)), List.of()).stream()
+                    .limit(1)
+                    .forEach(ledger::recordCompleted);
+            if (poll % 37 == 36) {
+                ledger = new StreamedRanges(orders);
+            }
         }
     }
 
