@@ -32,6 +32,17 @@ class CassandraLongMoveIT {
         MoveAims.assertMove(ClusterShape.REFERENCE, seed, seed % 2 == 0);
     }
 
+    static LongStream firstTenSeeds() {
+        return seeds().limit(10);
+    }
+
+    @ParameterizedTest
+    @MethodSource("firstTenSeeds")
+    void aDominantKeyspaceMovesDespiteWeeklyReplacements(long seed) {
+        assertThat(MoveAims.assertMove(ClusterShape.REFERENCE.withFirstKeyspaceShare(0.9), seed, true))
+                .containsKey("replacement");
+    }
+
     @Test
     void theGapsInTheFreezeCostAtMostATenthOfTheRebuild() {
         MoveAims.assertCostOfGaps(ClusterShape.REFERENCE, 1);

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param writesPerSecond the writes of all clients together
  * @param comparedPercent the sample of the parts that Convoy is configured to compare. Below 100, each preview stands
  *     for the omitted ones and takes their time too, and operations end on a coarser clock.
+ * @param firstKeyspaceShare the fraction of the data in the first keyspace; the others have equal parts of the rest
  */
 record ClusterShape(
         int datacenters,
@@ -39,7 +40,8 @@ record ClusterShape(
         int keyspaces,
         int tables,
         int writesPerSecond,
-        int comparedPercent) {
+        int comparedPercent,
+        double firstKeyspaceShare) {
 
     static final int REPLICAS = 3;
     static final Duration ROUND_TRIP = Duration.ofMillis(70);
@@ -50,11 +52,43 @@ record ClusterShape(
     static final ClusterShape TINY = new ClusterShape(1, 6, 4, 200_000_000_000L, 1, 10, 200, 100);
     static final ClusterShape SMALL = new ClusterShape(1, 6, 16, 800_000_000_000L, 4, 10, 2_000, 100);
 
+    ClusterShape(
+            int datacenters,
+            int nodes,
+            int tokens,
+            long bytesPerNode,
+            int keyspaces,
+            int tables,
+            int writesPerSecond,
+            int comparedPercent) {
+        this(
+                datacenters,
+                nodes,
+                tokens,
+                bytesPerNode,
+                keyspaces,
+                tables,
+                writesPerSecond,
+                comparedPercent,
+                1.0 / keyspaces);
+    }
+
+    ClusterShape withFirstKeyspaceShare(double share) {
+        return new ClusterShape(
+                datacenters, nodes, tokens, bytesPerNode, keyspaces, tables, writesPerSecond, comparedPercent, share);
+    }
+
     boolean isSampled() {
         return comparedPercent < 100;
     }
 
-    /** Returns the size of one copy of a table. */
+    /** Returns the size of one copy of a table in the keyspace with this one-based number. */
+    double bytesPerTableIn(int keyspace) {
+        double share = keyspace == 1 ? firstKeyspaceShare : (1 - firstKeyspaceShare) / (keyspaces - 1);
+        return bytesPerTable() * (share * keyspaces);
+    }
+
+    /** Returns the mean size of one copy of a table. */
     double bytesPerTable() {
         return (double) bytesPerNode * nodes / REPLICAS / keyspaces / tables;
     }

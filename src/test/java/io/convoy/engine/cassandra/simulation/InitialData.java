@@ -40,7 +40,7 @@ record InitialData(int rows, boolean isRepaired, boolean hasTransactions, int re
                 ring.createTable(
                         "data" + keyspace,
                         hasTtl ? "sessions" : hasLocks ? "locks" : "table" + table,
-                        cluster.shape.bytesPerTable(),
+                        cluster.shape.bytesPerTableIn(keyspace),
                         hasTtl ? Duration.ofHours(1) : SimulatedCluster.DEFAULT_GC_GRACE);
             }
         }
