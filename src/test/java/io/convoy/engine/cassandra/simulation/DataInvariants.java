@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -38,6 +40,7 @@ final class DataInvariants {
     private final Predicate<String> isResurrectionNamed;
     private final Map<Application, Map<SampleRow, Cell>> readable = new HashMap<>();
     private final Map<String, Map<SampleRow, Cell>> dueByNewDatacenter = new HashMap<>();
+    private final Set<Cell> destroyedDeletions = new HashSet<>();
     private int checkedPlacement = -1;
 
     /** Creates the invariants. The predicate tells for which keyspaces the plan warns that deleted rows can come back. */
@@ -55,6 +58,7 @@ final class DataInvariants {
             return;
         }
         (haveReplicasMoved ? rows.listAll() : rows.changed.stream().filter(rows::exists)).forEach(row -> {
+            recordDestroyedDeletion(row);
             cluster.clients.listApplications().forEach(application -> checkReadable(row, application));
             checkLastCopy(row);
             if (haveReplicasMoved) {
@@ -76,7 +80,9 @@ final class DataInvariants {
         if (!canQuorumMiss(row, promised, application.datacenter, application.movedAt.minus(HINTS_IN_FLIGHT))) {
             return;
         }
-        if (rows.damaged.contains(row) || (row.canPurge(promised) && isResurrectionNamed.test(row.table.keyspace()))) {
+        if (rows.damaged.contains(row)
+                || destroyedDeletions.contains(promised)
+                || (row.canPurge(promised) && isResurrectionNamed.test(row.table.keyspace()))) {
             promises.remove(row);
             return;
         }
@@ -96,11 +102,31 @@ final class DataInvariants {
         replicas.removeIf(replica -> replica.isLost);
         List<Server> lacking = new ArrayList<>(replicas);
         lacking.removeIf(replica -> has(replica, row, cell, hintsFrom));
-        return lacking.size() >= Math.min(ring.quorumOf(row, datacenter), replicas.size())
-                && (cell.isValue()
-                        ? !row.hasExpired(cell)
-                        : lacking.stream()
-                                .anyMatch(replica -> row.readOn(replica).isValue()));
+        int quorum = Math.min(ring.quorumOf(row, datacenter), replicas.size());
+        return lacking.size() >= quorum
+                && (cell.isValue() ? !row.hasExpired(cell) : canReturnValue(row, lacking, quorum));
+    }
+
+    /** A read returns the newest version of its quorum, so an earlier tombstone also hides the values before it. */
+    private static boolean canReturnValue(SampleRow row, List<Server> replicas, int quorum) {
+        return replicas.stream()
+                .map(row::readOn)
+                .filter(Cell::isValue)
+                .anyMatch(value -> replicas.stream()
+                                .filter(replica -> !row.validateOn(replica).isNewerThan(value))
+                                .count()
+                        >= quorum);
+    }
+
+    /** Excuses a deletion once a fault has taken its last tombstone and its last hint. A purge is no such fault. */
+    private void recordDestroyedDeletion(SampleRow row) {
+        Cell cell = row.acknowledged;
+        if (cell.kind() == Cell.Kind.TOMBSTONE
+                && rows.damaged.contains(row)
+                && !row.canPurge(cell)
+                && ring.members.stream().noneMatch(server -> has(server, row, cell, Instant.MIN))) {
+            destroyedDeletions.add(cell);
+        }
     }
 
     private void checkLastCopy(SampleRow row) {

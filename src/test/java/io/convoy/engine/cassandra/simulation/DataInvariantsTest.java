@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.engine.cassandra.model.TestClusters;
@@ -66,6 +67,57 @@ class DataInvariantsTest {
         VirtualTime.spend(Duration.ofSeconds(10));
         cutPowerOfNewSide();
         assertThat(ring.members).extracting(row::readOn).containsOnly(row.acknowledged);
+    }
+
+    @Test
+    void aDeletionIsExcusedIfAFaultDestroysAllItsTombstones() {
+        deleteBeforePowerFailureOf(ring.members);
+
+        assertThatCode(() -> copyToAll(new Cell(1, Cell.Kind.VALUE))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aDeletionIsNotExcusedWhileOneTombstoneSurvives() {
+        deleteBeforePowerFailureOf(ring.members.subList(0, 5));
+
+        assertThatThrownBy(() -> copyToAll(new Cell(1, Cell.Kind.VALUE)))
+                .hasMessageStartingWith("integrity/resurrected");
+    }
+
+    @Test
+    void anEarlierTombstoneOnAQuorumHidesADeletedRow() {
+        deleteTwiceAndCopyFirstTombstoneTo(2);
+
+        assertThatCode(this::moveClients).doesNotThrowAnyException();
+    }
+
+    @Test
+    void anEarlierTombstoneOnOneReplicaHidesNothing() {
+        deleteTwiceAndCopyFirstTombstoneTo(1);
+
+        assertThatThrownBy(this::moveClients).hasMessageStartingWith("integrity/resurrected");
+    }
+
+    private void deleteBeforePowerFailureOf(List<Server> victims) {
+        row.cells.clear();
+        write(Cell.Kind.TOMBSTONE, "old1");
+        victims.forEach(cluster.rows::loseUnsyncedWrites);
+        invariants.check();
+    }
+
+    private void copyToAll(Cell cell) {
+        ring.members.forEach(server -> cluster.rows.store(row, server, cell));
+        invariants.check();
+    }
+
+    private void deleteTwiceAndCopyFirstTombstoneTo(int replicas) {
+        copyTo(3);
+        write(Cell.Kind.TOMBSTONE, "old1");
+        cutPowerOfNewSide();
+        copyTo(replicas);
+        VirtualTime.spend(Duration.ofSeconds(10));
+        write(Cell.Kind.TOMBSTONE, "old1");
+        cutPowerOfNewSide();
     }
 
     private void copyTo(int replicas) {
