@@ -44,7 +44,7 @@ record TableChangeLog(
         Optional<List<String>> suspectTables) {
 
     /** How long a node may take to record a truncation; this is Cassandra's default timeout for one. */
-    private static final Duration TRUNCATION_TIME = Duration.ofMinutes(1);
+    static final Duration TRUNCATION_TIME = Duration.ofMinutes(1);
 
     private static final int MAX_ROWS = 200;
     private static final int MAX_LISTED_TABLES = 10;

@@ -3,12 +3,8 @@ package io.convoy.engine.cassandra.rebuild;
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
-import io.convoy.engine.cassandra.connection.CqlNode;
-import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.leases.WithdrawnReplicas;
-import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.rebuild.TableChangeLog.Reset;
-import io.convoy.engine.cassandra.rebuild.TableStates.NodeTruncations;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
@@ -32,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -279,25 +274,16 @@ final class TableChangeRecovery {
                 POLL_INTERVAL);
     }
 
-    /** Reads the tables of the applications. One node's records suffice, because a truncation needs all nodes. */
     private TableStates readStates() {
-        Set<String> keyspaces = step.keyspaces().stream()
-                .filter(keyspace -> !Keyspace.isSystem(keyspace))
-                .collect(Collectors.toSet());
         Ring ring = cache.getRing(clusterConnections);
-        NodeResponses<NodeTruncations> responses = NodeResponses.queryAll(
+        return TableStates.read(
+                clusterConnections,
                 Stream.of(step.datacenter(), step.source())
                         .flatMap(datacenter -> ring.peersIn(datacenter).stream())
                         .map(Peer::address)
                         .toList(),
-                address -> NodeTruncations.read(clusterConnections.cqlNode(address)),
+                step.keyspaces()::contains,
                 connections.executor());
-        CqlNode node = clusterConnections.connectToAnyNode();
-        return TableStates.of(
-                TableStates.readIds(node, keyspaces),
-                responses.results().isEmpty()
-                        ? List.of(NodeTruncations.read(node))
-                        : responses.results().values());
     }
 
     private int readNewReplicas(String keyspace) {

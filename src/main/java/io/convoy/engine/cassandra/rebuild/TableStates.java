@@ -1,7 +1,10 @@
 package io.convoy.engine.cassandra.rebuild;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
+import io.convoy.engine.cassandra.connection.NodeResponses;
+import io.convoy.engine.cassandra.model.Keyspace;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,9 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -75,10 +79,23 @@ record TableStates(Map<String, TableState> tables, long clockMillis) {
         tables = Collections.unmodifiableMap(new TreeMap<>(tables));
     }
 
+    /** Reads the applications' tables in the selected keyspaces. One node's records suffice, because a truncation needs all nodes. */
+    static TableStates read(
+            ClusterConnections cluster, Collection<String> addresses, Predicate<String> keyspaces, Executor executor) {
+        NodeResponses<NodeTruncations> responses =
+                NodeResponses.queryAll(addresses, address -> NodeTruncations.read(cluster.cqlNode(address)), executor);
+        CqlNode node = cluster.connectToAnyNode();
+        return of(
+                readIds(node, keyspaces.and(keyspace -> !Keyspace.isSystem(keyspace))),
+                responses.results().isEmpty()
+                        ? List.of(NodeTruncations.read(node))
+                        : responses.results().values());
+    }
+
     /** Reads the id of each table of these keyspaces, by {@code keyspace.table}. */
-    static Map<String, String> readIds(CqlNode node, Set<String> keyspaces) {
+    private static Map<String, String> readIds(CqlNode node, Predicate<String> keyspaces) {
         return node.queryRows("SELECT keyspace_name, table_name, id FROM system_schema.tables").stream()
-                .filter(row -> keyspaces.contains(row.getString(0)))
+                .filter(row -> keyspaces.test(row.getString(0)))
                 .collect(Collectors.toMap(
                         row -> row.getString(0) + "." + row.getString(1), row -> String.valueOf(row.getUuid(2))));
     }

@@ -1,12 +1,13 @@
 package io.convoy.migration.execution.steps;
 
+import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.Step;
 import java.util.List;
 
 /** What a kind of step must check or record before a gap, beyond the nodes' own reports of their streams. */
-public interface GapCheck {
+public interface GapCheck extends OrderedCheck {
 
     /**
      * Returns false if the step is of this check's kind, and may stream before its handler is called again. Otherwise it
@@ -15,7 +16,7 @@ public interface GapCheck {
     boolean prepareGap(Step step, StepContext context);
 
     static boolean prepareAll(List<GapCheck> checks, Position position, StepContext context) {
-        return position.findCurrentStep().stream()
-                .allMatch(step -> checks.stream().allMatch(check -> check.prepareGap(step, context)));
+        return position.findCurrentStep().stream().allMatch(step -> OrderedCheck.sort(checks).stream()
+                .allMatch(check -> check.prepareGap(step, context)));
     }
 }
