@@ -46,14 +46,14 @@ public record RunReport(Run run, List<StepReport> steps) {
             this(planned, status, attempts, Optional.empty());
         }
 
-        /** Returns whether the latest request is older than the answer, so that the next poll must tell what remains of it. */
+        /** Returns whether the latest request is no newer than the answer, so that the next poll must tell what remains of it. */
         public boolean hasUnreadAnswer() {
             if (answeredAt.isEmpty() || attempts.isEmpty()) {
                 return false;
             }
             Attempt latest = attempts.get(attempts.size() - 1);
             // Every poll that makes a request restarts the time limit.
-            return latest.setbacks().timeLimitStart(latest.startedAt()).isBefore(answeredAt.get());
+            return !latest.setbacks().timeLimitStart(latest.startedAt()).isAfter(answeredAt.get());
         }
 
         /**
