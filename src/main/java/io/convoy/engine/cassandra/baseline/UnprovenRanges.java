@@ -230,6 +230,14 @@ public final class UnprovenRanges {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether at least this many nodes were down together after the time, in a datacenter with writing clients. */
+    public boolean hasJointOutageAfter(Instant time, String datacenter, int nodes) {
+        return losses.stream()
+                .filter(loss ->
+                        loss.cause() == Cause.JOINT_OUTAGE && loss.datacenter().equals(datacenter))
+                .anyMatch(loss -> loss.at().isAfter(time) && loss.nodes() >= nodes && !loss.wasIdle());
+    }
+
     /** Counts the nodes whose data may have been lost while the record was kept. */
     public long countLostStorages(String datacenter) {
         return losses.stream()

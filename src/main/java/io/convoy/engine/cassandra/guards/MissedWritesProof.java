@@ -107,6 +107,9 @@ final class MissedWritesProof implements ClientGateProof {
         List<String> downNodes = clusterAccess.listDownNodes(context.cluster(), layout.ring()).stream()
                 .map(Peer::address)
                 .toList();
+        if (downNodes.size() > 1) {
+            recordJointOutage(layout.ring(), downNodes, context);
+        }
         if (!downNodes.isEmpty()) {
             return Optional.of(new Outcome.Blocked(
                     RunCode.NODES_DOWN,
@@ -115,6 +118,19 @@ final class MissedWritesProof implements ClientGateProof {
                     ClientCutover.POLL_INTERVAL));
         }
         return checkCounters(stored, recheck.isPresent(), layout, cutover, context);
+    }
+
+    /** Once the nodes are back, their start times no longer tell a joint outage from a rolling restart. */
+    private void recordJointOutage(Ring ring, List<String> downNodes, StepContext context) {
+        List<String> liveNodes = ring.addresses().stream()
+                .filter(address -> !downNodes.contains(address))
+                .toList();
+        if (UnprovenRanges.find(context.notes()).isPresent()) {
+            UnprovenRanges.observe(
+                    context.notes(),
+                    clusterAccess.readHintLossSnapshot(context.cluster(), liveNodes, context.now()),
+                    ring);
+        }
     }
 
     /** An open gate already shows that no node of either datacenter is down, or is known to have lost a hint. */

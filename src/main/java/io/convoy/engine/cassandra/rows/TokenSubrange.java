@@ -17,6 +17,9 @@ public record TokenSubrange(long after, long until) {
     /** One eighth of the ring, so that several parts of a table can be read in parallel. */
     private static final long MAX_WIDTH = 1L << 61;
 
+    public static final List<TokenSubrange> WHOLE_RING =
+            List.copyOf(new TokenSubrange(Long.MIN_VALUE, Long.MAX_VALUE).splitToWidth(MAX_WIDTH));
+
     /** Converts token ranges to as few subranges as possible, none of which is wider than one eighth of the ring. */
     public static List<TokenSubrange> of(Collection<TokenRange> ranges) {
         List<TokenSubrange> merged = new ArrayList<>();

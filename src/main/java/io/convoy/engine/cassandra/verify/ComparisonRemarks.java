@@ -19,6 +19,8 @@ record ComparisonRemarks(List<Remark> remarks) {
 
     enum Kind {
         COUNTERS_REPAIRED("counters differed, and were repaired across both datacenters"),
+        POSSIBLY_DELETED(
+                "rows differed, and were repaired across both datacenters. Its gc_grace_seconds is under a day, so they may have been deleted rows"),
         EQUAL_TREES("too many tombstones prevent a read. After a repair, all replicas had equal Merkle trees"),
         REPAIRED_ONLY(
                 "too many tombstones prevent a read. A repair across both datacenters succeeded, but no equal trees confirm it, as when clients keep writing"),

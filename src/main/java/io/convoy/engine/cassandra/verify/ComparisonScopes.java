@@ -170,10 +170,9 @@ record ComparisonScopes(
     }
 
     /** Reads the nodes again, because an event during a comparison explains a difference as well as an earlier one. */
-    boolean hasUnprovenRanges() {
-        return !findLosses(UnprovenRanges.observe(context.notes(), readCounters(), snapshot.ring()), Purpose.DELETION)
-                .selectDueForClients(true)
-                .isEmpty();
+    OpenLosses readOpenLosses() {
+        return findLosses(UnprovenRanges.observe(context.notes(), readCounters(), snapshot.ring()), Purpose.DELETION)
+                .selectDueForClients(true);
     }
 
     private boolean isPassShort(UnprovenRanges unproven) {

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.verify;
 
+import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -42,9 +43,17 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
         return isCopyFinished(keyspace) && !step.percent().orElse(Map.of()).containsKey(keyspace);
     }
 
-    /** Returns whether a recorded event explains differing rows, and no sample would leave others of them unrepaired. */
-    boolean canRepairMissedRows(String keyspace) {
-        return scopes.hasUnprovenRanges()
+    /**
+     * Returns whether a recorded event explains differing rows, and no sample would leave others of them unrepaired.
+     *
+     * <p>Once its tombstone is purged, a missed deletion looks like a write that the other datacenter has missed. With
+     * short-lived tombstones, only the loss of an old node therefore counts: the new side may have a row's last copies.
+     */
+    boolean canRepairMissedRows(String keyspace, boolean keepsTombstones) {
+        return scopes.readOpenLosses().losses().stream()
+                        .anyMatch(loss -> keepsTombstones
+                                || (loss.cause() == PossibleLoss.Cause.LOST_STORAGE
+                                        && loss.datacenter().equals(step.source())))
                 && isCopyFinished(keyspace)
                 && PartSelection.of(step, Optional.of(scope), keyspace)
                         .percent()

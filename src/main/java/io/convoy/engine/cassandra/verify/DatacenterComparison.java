@@ -192,8 +192,7 @@ final class DatacenterComparison {
 
     /** Opens the parts of further tables that are compared without Merkle trees. */
     private void openScans() {
-        List<TokenSubrange> wholeRing = TokenSubrange.of(
-                List.of(new TokenRange(String.valueOf(Long.MIN_VALUE), String.valueOf(Long.MAX_VALUE))));
+
         List<String> tables = scope.scannedTables().orElse(Set.of()).stream()
                 .sorted()
                 .skip(openedScans)
@@ -201,23 +200,27 @@ final class DatacenterComparison {
                 .toList();
         for (String table : tables) {
             String[] names = table.split("\\.", 2);
-            wholeRing.forEach(subrange ->
+            TokenSubrange.WHOLE_RING.forEach(subrange ->
                     openParts.put(new TablePart(names[0], names[1], subrange), SubrangeProgress.notStarted()));
         }
         openedScans += tables.size();
     }
 
-    private boolean areReplicasRepaired() {
+    boolean areReplicasRepaired() {
         return scope.repair()
                 .map(repair -> repair.isComplete(step, snapshot, trees))
                 .orElse(true);
     }
 
-    /** Advances the repair of whole replicas and of the partitions whose rows differ, with at most this many commands at once. */
-    void reconcilePartitions(int maxCommands, RunNotes notes, StreamGate streams, CopyTrust trust) {
+    /** Advances the repair of whole replicas, with at most this many commands at once. */
+    void repairReplicas(int maxCommands, StreamGate streams) {
         scope.repair()
                 .flatMap(repair -> repair.advance(step, snapshot, trees, maxCommands, streams, executor))
                 .ifPresent(failures::add);
+    }
+
+    /** Advances the repair of the partitions whose rows differ, with at most this many commands at once. */
+    void reconcilePartitions(int maxCommands, RunNotes notes, StreamGate streams, CopyTrust trust) {
         PartitionReconciler reconciler = new PartitionReconciler(step, snapshot, notes, streams, executor);
         reconciliation = reconciliation.flatMap(current -> reconciler.advance(current, maxCommands));
         if (reconciliation.isPresent() && reconciliation.get().stage() == Reconciliation.Stage.ENDED) {

@@ -83,7 +83,9 @@ record PartitionReconciler(
     private Reconciliation selectRows(TablePart first, Map<TablePart, SubrangeProgress> parts, CopyTrust trust) {
         Set<Long> tokens = collectTokens(first, parts);
         Set<Long> across = new HashSet<>(
-                trust.canRepairMissedRows(first.keyspace()) && keepsTombstones(first) ? tokens : Set.of());
+                trust.canRepairMissedRows(first.keyspace(), keepsTombstones(first.keyspace(), first.table()))
+                        ? tokens
+                        : Set.of());
         if (!trust.hasPassedComparison(first.keyspace())) {
             listOfSameTable(first, parts)
                     .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
@@ -96,11 +98,10 @@ record PartitionReconciler(
         return Reconciliation.start(first, Cause.ROWS, tokens, across);
     }
 
-    /** Once its tombstone is purged, a missed deletion looks like a write that the other datacenter has missed. */
-    private boolean keepsTombstones(TablePart part) {
-        return snapshot.findKeyspace(part.keyspace()).stream()
-                .flatMap(keyspace -> keyspace.tables().stream())
-                .anyMatch(table -> table.name().equals(part.table()) && !table.hasShortLivedHints());
+    private boolean keepsTombstones(String keyspace, String name) {
+        return snapshot.findKeyspace(keyspace).stream()
+                .flatMap(found -> found.tables().stream())
+                .anyMatch(table -> table.name().equals(name) && !table.hasShortLivedHints());
     }
 
     private static Stream<SubrangeProgress> listOfSameTable(TablePart first, Map<TablePart, SubrangeProgress> parts) {
@@ -223,13 +224,14 @@ record PartitionReconciler(
         Set<Long> repaired = ended.resultSoFar().repaired();
         parts.replaceAll((part, progress) ->
                 ended.covers(part) ? progress.afterReconciliation(ended.tokens(), repaired) : progress);
-        if (ended.hasCause(Cause.COUNTERS)) {
+        if (ended.hasCause(Cause.COUNTERS) || !keepsTombstones(ended.keyspace(), ended.table())) {
+            ComparisonRemarks.Kind kind = ended.hasCause(Cause.COUNTERS)
+                    ? ComparisonRemarks.Kind.COUNTERS_REPAIRED
+                    : ComparisonRemarks.Kind.POSSIBLY_DELETED;
             repaired.stream()
                     .sorted()
                     .forEach(token -> ComparisonRemarks.add(
-                            notes,
-                            TablePart.ofToken(ended.keyspace(), ended.table(), token),
-                            ComparisonRemarks.Kind.COUNTERS_REPAIRED));
+                            notes, TablePart.ofToken(ended.keyspace(), ended.table(), token), kind));
         }
     }
 

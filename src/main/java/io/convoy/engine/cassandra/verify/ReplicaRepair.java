@@ -4,10 +4,12 @@ import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +36,16 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource) {
             Set<String> undersizedNodes,
             UnprovenRanges unproven,
             RepairClusterSnapshot snapshot) {
+        List<Keyspace> keyspaces = step.keyspaces().stream()
+                .flatMap(name -> snapshot.findKeyspace(name).stream())
+                .toList();
+        boolean mayHaveSingleCopies = losses.affectWholeRing()
+                && keyspaces.stream()
+                        .anyMatch(keyspace -> haveReplicasFailedTogether(keyspace, losses.flow(), unproven));
         Set<String> hostIds = snapshot.ring().peersIn(step.datacenter()).stream()
                 .map(Peer::hostId)
-                .filter(hostId -> undersizedNodes.contains(hostId)
+                .filter(hostId -> mayHaveSingleCopies
+                        || undersizedNodes.contains(hostId)
                         || losses.losses().stream()
                                 .anyMatch(loss -> loss.datacenter().equals(step.datacenter())
                                         && (loss.cause() == PossibleLoss.Cause.FEWER_NODES
@@ -47,12 +56,24 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource) {
             return Optional.empty();
         }
         long lostCopies = unproven.countLostStorages(step.source()) + unproven.countLostStorages(step.datacenter());
-        Set<String> withSource = step.keyspaces().stream()
-                .flatMap(name -> snapshot.findKeyspace(name).stream())
-                .filter(keyspace -> lostCopies >= (keyspace.replication().replicasIn(step.datacenter()) + 1) / 2)
+        Set<String> withSource = keyspaces.stream()
+                .filter(keyspace -> mayHaveSingleCopies
+                        || lostCopies >= (keyspace.replication().replicasIn(step.datacenter()) + 1) / 2)
                 .map(Keyspace::name)
                 .collect(Collectors.toSet());
         return Optional.of(new ReplicaRepair(hostIds, withSource));
+    }
+
+    /**
+     * Old nodes that crash together can leave an acknowledged write on one replica, which a quorum read may leave out. A
+     * large cluster is exempt, because each restart of a rack would cost a repair of all data.
+     */
+    private static boolean haveReplicasFailedTogether(Keyspace keyspace, WriteFlow flow, UnprovenRanges unproven) {
+        int replicas = keyspace.replication().replicasIn(flow.origin());
+        Instant provenAt = unproven.findProvenAt(flow, List.of(keyspace.name()), UnprovenRanges.Purpose.DELETION);
+        return unproven.isSmallCluster()
+                && replicas > 2
+                && unproven.hasJointOutageAfter(provenAt, flow.origin(), (replicas + 1) / 2);
     }
 
     boolean isComplete(

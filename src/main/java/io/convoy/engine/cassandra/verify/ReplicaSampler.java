@@ -14,10 +14,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Counts a table's {@link SingleReplicaRows} once, before the comparison first reads it at a quorum. */
+/** Counts a table's {@link SingleReplicaRows} before the comparison first repairs it or reads it at a quorum. */
 record ReplicaSampler(String datacenter, RepairClusterSnapshot snapshot, StepContext context) {
 
     private static final Logger LOG = Logger.getLogger(ReplicaSampler.class);
@@ -31,12 +34,31 @@ record ReplicaSampler(String datacenter, RepairClusterSnapshot snapshot, StepCon
      * @return whether their rows may be read now: every table has a count, and none has yet to be shown
      */
     boolean sample(Set<TablePart> parts, List<String> keyspaces, long deadlineNanos) {
-        Map<String, ReplicaSample> samples = new TreeMap<>(
-                SingleReplicaRows.load(context.notes(), datacenter).samples());
-        Map<String, List<TablePart>> pending = parts.stream()
-                .filter(part -> keyspaces.contains(part.keyspace()))
-                .filter(part -> !samples.containsKey(part.qualifiedTable()) && canHaveSingleReplicaRows(part))
+        return sample(parts.stream().filter(part -> keyspaces.contains(part.keyspace())), false, deadlineNanos);
+    }
+
+    /** Does the same for every table of the keyspaces, because a {@link ReplicaRepair} precedes all trees. */
+    boolean sampleAllTables(List<String> keyspaces, long deadlineNanos) {
+        return sample(
+                keyspaces.stream()
+                        .flatMap(name -> snapshot.findKeyspace(name).stream())
+                        .flatMap(keyspace -> RepairClusterSnapshot.tableNames(keyspace)
+                                .flatMap(table -> TokenSubrange.WHOLE_RING.stream()
+                                        .map(subrange -> new TablePart(keyspace.name(), table, subrange)))),
+                true,
+                deadlineNanos);
+    }
+
+    private boolean sample(Stream<TablePart> parts, boolean isBeforeTrees, long deadlineNanos) {
+        SingleReplicaRows stored = SingleReplicaRows.load(context.notes(), datacenter);
+        Map<String, ReplicaSample> samples = new TreeMap<>(stored.samples());
+        Set<String> provisional = new TreeSet<>(stored.provisional().orElse(Set.of()));
+        Predicate<String> isDue =
+                table -> !samples.containsKey(table) || (!isBeforeTrees && provisional.contains(table));
+        Map<String, List<TablePart>> pending = parts.filter(
+                        part -> isDue.test(part.qualifiedTable()) && canHaveSingleReplicaRows(part))
                 .collect(Collectors.groupingBy(TablePart::qualifiedTable, TreeMap::new, Collectors.toList()));
+
         if (pending.isEmpty()) {
             return true;
         }
@@ -44,13 +66,18 @@ record ReplicaSampler(String datacenter, RepairClusterSnapshot snapshot, StepCon
         for (Map.Entry<String, List<TablePart>> table : pending.entrySet()) {
             ReplicaSample sample = sampleTable(table.getValue());
             samples.put(table.getKey(), sample);
+            if (isBeforeTrees && sample.onOneReplica() == 0) {
+                provisional.add(table.getKey());
+            } else {
+                provisional.remove(table.getKey());
+            }
             hasFoundRows |= sample.onOneReplica() > 0;
             if (System.nanoTime() - deadlineNanos >= 0) {
                 break;
             }
         }
-        new SingleReplicaRows(samples).save(context, datacenter);
-        return !hasFoundRows && samples.keySet().containsAll(pending.keySet());
+        new SingleReplicaRows(samples, Optional.of(provisional)).save(context, datacenter);
+        return !hasFoundRows && pending.keySet().stream().noneMatch(isDue);
     }
 
     private boolean canHaveSingleReplicaRows(TablePart part) {

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -18,8 +19,9 @@ import java.util.TreeMap;
  * comparison's quorum reads and repairs copy it to other replicas.
  *
  * @param samples the counts by {@code keyspace.table}
+ * @param provisional the tables in which a sample without trees found no such row. They are sampled again where trees differ.
  */
-record SingleReplicaRows(Map<String, ReplicaSample> samples) {
+record SingleReplicaRows(Map<String, ReplicaSample> samples, Optional<Set<String>> provisional) {
 
     private static final NoteKey<SingleReplicaRows> KEY = new NoteKey<>("single-replica-rows", SingleReplicaRows.class);
     private static final int MAX_NAMED_TABLES = 5;
@@ -29,7 +31,7 @@ record SingleReplicaRows(Map<String, ReplicaSample> samples) {
     }
 
     static SingleReplicaRows load(RunNotes notes, String datacenter) {
-        return notes.find(KEY.child(datacenter)).orElse(new SingleReplicaRows(Map.of()));
+        return notes.find(KEY.child(datacenter)).orElse(new SingleReplicaRows(Map.of(), Optional.empty()));
     }
 
     void save(StepContext context, String datacenter) {
@@ -40,7 +42,7 @@ record SingleReplicaRows(Map<String, ReplicaSample> samples) {
                         new Measurement(
                                 "Rows that only one replica in " + datacenter + " had before the comparison",
                                 context.now(),
-                                "Before the first quorum read of a table, Convoy read some of the ranges that trees had not proved equal, through each replica at LOCAL_ONE.",
+                                "Before the first quorum read or repair of a table, Convoy read some of the ranges that trees had not proved equal, through each replica at LOCAL_ONE.",
                                 List.of("table", "sampled rows", "on one replica"),
                                 samples.entrySet().stream()
                                         .map(table -> List.of(

@@ -82,14 +82,18 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         memory.set(comparison.toMemory());
         long deadline = System.nanoTime() + POLL_BUDGET.toNanos();
         CopyTrust trust = new CopyTrust(step, scope, scopes, context);
-        if (new ReplicaSampler(step.source(), snapshot, context)
-                .sample(comparison.toMemory().openParts().keySet(), trust.listUncompared(), deadline)) {
+        ReplicaSampler sampler = new ReplicaSampler(step.source(), snapshot, context);
+        if (sampler.sample(comparison.toMemory().openParts().keySet(), trust.listUncompared(), deadline)) {
             comparison.compareRows(concurrencyLimit, deadline);
         }
         memory.set(comparison.toMemory());
         OldInconsistencies.add(comparison.reconciledRows(), context);
         if (step.standstill().orElse(false)) {
             context.streams().skipGaps();
+        }
+        if (!comparison.areReplicasRepaired()) {
+            boolean isCountShown = sampler.sampleAllTables(trust.listUncompared(), deadline);
+            comparison.repairReplicas(isCountShown ? concurrencyLimit.concurrency() : 0, context.streams());
         }
         comparison.reconcilePartitions(concurrencyLimit.concurrency(), context.notes(), context.streams(), trust);
         comparison.skipWaivedRanges(context);
