@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -230,12 +231,24 @@ public final class UnprovenRanges {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether at least this many nodes were down together after the time, in a datacenter with writing clients. */
+    /**
+     * Returns whether at least this many nodes may have been down together after the time, while their clients wrote. The
+     * start of a lost node's outage is unknown, so it counts as overlapping with that of any other node.
+     */
     public boolean hasJointOutageAfter(Instant time, String datacenter, int nodes) {
-        return losses.stream()
-                .filter(loss ->
-                        loss.cause() == Cause.JOINT_OUTAGE && loss.datacenter().equals(datacenter))
-                .anyMatch(loss -> loss.at().isAfter(time) && loss.nodes() >= nodes && !loss.wasIdle());
+        List<PossibleLoss> events = losses.stream()
+                .filter(loss -> loss.datacenter().equals(datacenter) && !loss.wasIdle())
+                .toList();
+        long failedNodes = events.stream()
+                .filter(loss -> EnumSet.of(Cause.LOST_STORAGE, Cause.JOINT_OUTAGE, Cause.UNSEEN_OUTAGE)
+                        .contains(loss.cause()))
+                .map(PossibleLoss::hostId)
+                .distinct()
+                .count();
+        return events.stream()
+                .filter(loss -> loss.at().isAfter(time))
+                .anyMatch(loss -> (loss.cause() == Cause.JOINT_OUTAGE && loss.nodes() >= nodes)
+                        || (loss.cause() == Cause.LOST_STORAGE && failedNodes >= nodes));
     }
 
     /** Counts the nodes whose data may have been lost while the record was kept. */
