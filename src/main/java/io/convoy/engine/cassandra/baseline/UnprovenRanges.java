@@ -156,7 +156,7 @@ public final class UnprovenRanges {
     public void recordComparison(WriteFlow flow, List<String> keyspaces, Instant start, Purpose... purposes) {
         for (String keyspace : keyspaces) {
             if (start.isBefore(since)) {
-                provenAt.remove(keyOf(flow, keyspace));
+                Stream.of(flow, flow.reverse()).forEach(each -> provenAt.remove(keyOf(each, keyspace)));
             } else {
                 stamp(keyOf(flow, keyspace), start, purposes);
             }

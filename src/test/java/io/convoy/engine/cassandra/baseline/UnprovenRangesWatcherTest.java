@@ -16,10 +16,13 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.store.JsonNotes;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +100,33 @@ class UnprovenRangesWatcherTest {
         ring.oldNode.lostHints = 7;
 
         assertThat(observeAt(31).listNodes()).hasSize(1);
+    }
+
+    @Test
+    void aRollbackNoticesLossesAfterAComparisonThatAnEarlierReleaseBegan() {
+        List<String> keyspaces = List.of("shop");
+        VerifyDatacenter step = new VerifyDatacenter(FakeRing.NEW, FakeRing.OLD, keyspaces);
+        Instant beforeUpgrade = START.minusSeconds(60);
+        ClusterConnections nodes = connections.forCluster(CLUSTER);
+        ComparisonBaselines baselines = new InMemoryComparisonBaselines();
+        baselines.saveBaseline(
+                CLUSTER.name(),
+                FakeRing.NEW,
+                Set.copyOf(keyspaces),
+                NodeHintCounts.takeSnapshot(nodes, Ring.of(nodes).addresses(), beforeUpgrade, connections.executor()));
+        UnprovenRanges.find(notes)
+                .orElseThrow()
+                .adoptBaselines(step, baselines, CLUSTER.name())
+                .recordComparison(FLOW.reverse(), keyspaces, beforeUpgrade, UnprovenRanges.Purpose.values());
+        ring.newNode.startMillis++;
+        pollAt(30);
+
+        assertThat(UnprovenRanges.find(notes)
+                        .orElseThrow()
+                        .adoptBaselines(step, baselines, CLUSTER.name())
+                        .findLosses(FLOW.reverse(), keyspaces, 3, UnprovenRanges.Purpose.DELETION)
+                        .affectWholeRing())
+                .isTrue();
     }
 
     private void restartOldNodes(int minutesApart) {
