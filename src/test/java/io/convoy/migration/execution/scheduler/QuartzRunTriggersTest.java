@@ -71,7 +71,13 @@ class QuartzRunTriggersTest {
     void deleteRunsAndOtherInstance() {
         for (RunId run : runs) {
             commit(() -> triggers.remove(run));
-            sql.execute("delete from run where id = ?", run.value());
+            commit(() -> {
+                // The drift monitor adds a row for any active run. The lock keeps it from doing so between the
+                // deletions.
+                sql.execute("select id from run where id = ? for update", run.value());
+                sql.execute("delete from run_watch where run = ?", run.value());
+                sql.execute("delete from run where id = ?", run.value());
+            });
         }
         sql.execute("delete from qrtz_fired_triggers where instance_name = ?", OTHER_INSTANCE);
         sql.execute("delete from qrtz_scheduler_state where instance_name = ?", OTHER_INSTANCE);
