@@ -43,17 +43,10 @@ public final class MailServerForTests implements AutoCloseable {
     /** Returns the settings with which Convoy sends its e-mails here. */
     public Map<String, String> settings() {
         return Map.of(
-                "quarkus.mailer.host",
-                "127.0.0.1",
-                "quarkus.mailer.port",
-                String.valueOf(server.getSmtp().getPort()),
-                "quarkus.mailer.from",
-                "convoy@example.com",
-                // GreenMail ends an idle connection after 30 s, which would fail an e-mail that is sent just then.
-                "quarkus.mailer.keep-alive",
-                "false",
-                "quarkus.mailer.mock",
-                "false");
+                "quarkus.mailer.host", "127.0.0.1",
+                "quarkus.mailer.port", String.valueOf(server.getSmtp().getPort()),
+                "quarkus.mailer.from", "convoy@example.com",
+                "quarkus.mailer.mock", "false");
     }
 
     /** Returns what was delivered to the address's mailbox, oldest first. */

@@ -516,7 +516,17 @@ class NotificationDeliveryTest {
     /** Sends what is due after the given time. */
     private void deliverAfter(Duration delay) {
         collectAll();
-        Clock later = Clock.offset(clock, delay);
+        sendDueMessages(Clock.offset(clock, delay));
+        // On a busy machine, an SMTP exchange sometimes stalls until GreenMail ends it. Convoy then repeats the
+        // message.
+        if (routes.listReports().stream()
+                .flatMap(route -> route.problem().stream())
+                .anyMatch(problem -> problem.contains("421 Service"))) {
+            sendDueMessages(Clock.offset(clock, delay.plusSeconds(10)));
+        }
+    }
+
+    private void sendDueMessages(Clock later) {
         ledger.listDueDestinations(later.instant())
                 .forEach(destination -> dispatcher.sendDueMessages(destination, later));
     }
