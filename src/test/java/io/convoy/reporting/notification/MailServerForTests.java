@@ -2,6 +2,11 @@ package io.convoy.reporting.notification;
 
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.icegreen.greenmail.Managers;
+import com.icegreen.greenmail.server.AbstractServer;
+import com.icegreen.greenmail.server.ProtocolHandler;
+import com.icegreen.greenmail.smtp.SmtpServer;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import jakarta.mail.MessagingException;
@@ -9,6 +14,7 @@ import jakarta.mail.Multipart;
 import jakarta.mail.Part;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +42,27 @@ public final class MailServerForTests implements AutoCloseable {
     public MailServerForTests() {
         ServerSetup setup = new ServerSetup(0, "127.0.0.1", "smtp").dynamicPort();
         setup.setServerStartupTimeout(Duration.ofMinutes(1).toMillis());
-        server = new GreenMail(setup);
+        server = new GreenMail(setup) {
+            @Override
+            protected Map<String, AbstractServer> createServices(ServerSetup[] setups, Managers shared) {
+                return Map.of(ServerSetup.PROTOCOL_SMTP, new DistantSmtpServer(setups[0], shared));
+            }
+        };
         server.start();
+    }
+
+    /** Delays its greeting. The Vert.x mail client sets its socket's handler only after connecting, and can miss an earlier one. */
+    private static final class DistantSmtpServer extends SmtpServer {
+
+        DistantSmtpServer(ServerSetup setup, Managers managers) {
+            super(setup, managers);
+        }
+
+        @Override
+        protected ProtocolHandler createProtocolHandler(Socket socket) {
+            Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(500));
+            return super.createProtocolHandler(socket);
+        }
     }
 
     /** Returns the settings with which Convoy sends its e-mails here. */
