@@ -95,11 +95,7 @@ public class ClientGates {
             return closeUnchecked(blocked.toNeedsOperator(), position, attempt);
         }
         return outcome instanceof Outcome.NeedsOperator asking
-                ? new Outcome.NeedsOperator(
-                        asking.conditions(),
-                        markClosed(asking.progress(), closure.get()),
-                        asking.request(),
-                        asking.checkAgainAfter())
+                ? asking.withProgress(markClosed(asking.progress(), closure.get()))
                 : outcome;
     }
 

@@ -86,7 +86,7 @@ public final class StepObjections {
      */
     public static List<StepObjection> listIn(Outcome outcome) {
         return outcome instanceof Outcome.NeedsOperator needsOperator
-                ? needsOperator.request().objections().orElse(List.of())
+                ? needsOperator.request().listObjections()
                 : List.of();
     }
 
