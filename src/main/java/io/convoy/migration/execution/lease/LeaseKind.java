@@ -67,6 +67,12 @@ public interface LeaseKind<T> {
     default void apply(Cluster cluster, T stored, Optional<Position> position) {}
 
     /**
+     * Is called instead of {@link #apply} while a restored run awaits its comparison with the cluster. It may end the lease
+     * early, but must not set the temporary value.
+     */
+    default void releaseIfUnused(Cluster cluster, T stored, Position position) {}
+
+    /**
      * Restores the setting's original value and deletes the stored record.
      *
      * @param isStillAbandoned returns whether it is still true that no run needs the temporary value; an implementation

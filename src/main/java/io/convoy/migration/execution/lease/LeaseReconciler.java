@@ -4,6 +4,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.lease.LeaseHolders.Holder;
 import io.convoy.migration.execution.lease.LeaseKind.Held;
+import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -54,9 +55,11 @@ public class LeaseReconciler {
         if (!isAbandoned(kind, cluster, lease, holder)) {
             // Do not set the temporary value on the cluster again if a restore of Convoy's database stopped the run.
             // The record may be outdated, because the migration may have finished after the backup was taken.
-            if (!(holder.map(Holder::state).orElse(null) instanceof RunState.NeedsAttention stop
-                    && stop.isRestored())) {
-                kind.apply(cluster, lease.stored(), holder.flatMap(Holder::position));
+            Optional<Position> position = holder.flatMap(Holder::position);
+            if (holder.map(Holder::state).orElse(null) instanceof RunState.NeedsAttention stop && stop.isRestored()) {
+                position.ifPresent(recorded -> kind.releaseIfUnused(cluster, lease.stored(), recorded));
+            } else {
+                kind.apply(cluster, lease.stored(), position);
             }
             return Optional.empty();
         }

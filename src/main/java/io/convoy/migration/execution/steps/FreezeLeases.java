@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.quartz.Job;
 
 /**
  * Registers schema freezes (during which Cassandra refuses to drop or truncate tables) with the background job that
@@ -64,7 +65,12 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
     public void apply(Cluster cluster, SchemaFreeze freeze, Optional<Position> position) {
         reconciler.maintain(
                 cluster, freeze, position.filter(SchemaWindows::reliesOnFreeze).isPresent());
-        position.ifPresent(current -> idleRunGaps.releaseIfIdle(cluster, freeze.run(), current));
+        position.ifPresent(current -> releaseIfUnused(cluster, freeze, current));
+    }
+
+    @Override
+    public void releaseIfUnused(Cluster cluster, SchemaFreeze freeze, Position position) {
+        idleRunGaps.releaseIfIdle(cluster, freeze.run(), position);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.notes.FreezeCycle;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
@@ -25,8 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lifts the schema freeze of a run that is not being polled, because it is paused, stopped or outside its
- * maintenance window. The calls that it has started end first.
+ * Lifts the schema freeze of a run that starts no streams, because it is paused, stopped, outside its maintenance window,
+ * or held after a restore. The calls that it has started end first.
  */
 @Singleton
 class IdleRunGaps {
@@ -55,7 +56,6 @@ class IdleRunGaps {
     /** Begins a gap and releases the run's freeze, if the run is idle and its streams have ended. */
     void releaseIfIdle(Cluster cluster, RunId id, Position position) {
         readRun(id)
-                .filter(run -> position.direction() == RunState.Direction.FORWARD)
                 .filter(run -> Position.of(run, position.plan()).isSameAs(position) && isIdle(run))
                 .filter(run -> beginGap(cluster, run, position))
                 .ifPresent(run -> freezes.releaseIf(
@@ -71,11 +71,14 @@ class IdleRunGaps {
 
     private boolean isIdle(Run run) {
         Instant now = clock.instant();
+        // The polls of a restored run start nothing until it has been compared with its cluster.
+        boolean isHeld = RestoredRecord.awaitsComparison(noteStore.open(run.id()));
         Sighting sighting = sightings.merge(
                 run.cluster(),
                 new Sighting(run.id(), run.epoch(), now),
-                (earlier, latest) ->
-                        earlier.run().equals(latest.run()) && earlier.epoch() == latest.epoch() ? earlier : latest);
+                (earlier, latest) -> earlier.run().equals(latest.run()) && (isHeld || earlier.epoch() == latest.epoch())
+                        ? earlier
+                        : latest);
         // A run in the state Running may be in the middle of a slow poll.
         return !(run.state() instanceof RunState.Running)
                 && !now.isBefore(sighting.since().plus(IDLE_TIME));
