@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import net.bytebuddy.ByteBuddy;
@@ -37,7 +38,7 @@ public final class StandIns {
     static final String HANDLER_FIELD = "standIn";
 
     private static final Map<List<Class<?>>, Class<?>> SUBCLASSES = new HashMap<>();
-    private static final Map<List<Object>, Optional<Method>> METHODS = new HashMap<>();
+    private static final Map<Class<?>, Map<String, List<Method>>> METHODS = new HashMap<>();
 
     private static final Random IDS = new Random();
 
@@ -138,9 +139,18 @@ public final class StandIns {
     }
 
     private static Optional<Method> findMethod(Class<?> type, String name, int parameters) {
-        return METHODS.computeIfAbsent(List.of(type, name, parameters), key -> Stream.of(type.getDeclaredMethods())
-                .filter(method -> method.getName().equals(name) && method.getParameterCount() == parameters)
+        for (Method method :
+                METHODS.computeIfAbsent(type, StandIns::indexMethods).getOrDefault(name, List.of())) {
+            if (method.getParameterCount() == parameters) {
+                return Optional.of(method);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Map<String, List<Method>> indexMethods(Class<?> type) {
+        return Stream.of(type.getDeclaredMethods())
                 .filter(Method::trySetAccessible)
-                .findFirst());
+                .collect(Collectors.groupingBy(Method::getName));
     }
 }
