@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.engine.cassandra.simulation.Clients.Application;
+import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +87,8 @@ final class DataInvariants {
             promises.remove(row);
             return;
         }
-        if (promised.kind() == Cell.Kind.ABSENT && mayTruncatedRowsBeBack.test(row.table.keyspace())) {
+        if (isOvertakenUnderClients(row, promised, application)
+                || (promised.kind() == Cell.Kind.ABSENT && mayTruncatedRowsBeBack.test(row.table.keyspace()))) {
             return;
         }
         String clients = "clients of " + application.datacenter;
@@ -94,6 +96,16 @@ final class DataInvariants {
                 ? Invariant.DURABILITY.violated("unreadable", clients + " can miss " + describe(row, promised))
                 : Invariant.INTEGRITY.violated(
                         "resurrected", clients + " can read the deleted " + row + ": " + row.cells);
+    }
+
+    /**
+     * A replica that was down for longer than the hint window gets another site's value as a hint, but not its later deletion.
+     * A move cannot prevent that where the clients already are. It must bring the deletion before it withdraws the old replicas.
+     */
+    private boolean isOvertakenUnderClients(SampleRow row, Cell deletion, Application application) {
+        return cluster.hints.overtakenDeletions.contains(deletion)
+                && !deletion.isOlderThan(VirtualTime.since(application.movedAt))
+                && !ring.listReplicas(row, application.origin).isEmpty();
     }
 
     /** Returns whether a quorum read can contradict a version. Hints from the given time on count as delivered. */

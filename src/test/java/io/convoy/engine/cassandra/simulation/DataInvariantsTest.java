@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,24 @@ class DataInvariantsTest {
         deleteTwiceAndCopyFirstTombstoneTo(1);
 
         assertThatThrownBy(this::moveClients).hasMessageStartingWith("integrity/resurrected");
+    }
+
+    @Test
+    void aDeletionPastTheHintWindowMustArriveBeforeTheWithdrawal() {
+        copyTo(3);
+        moveClients();
+        write(Cell.Kind.TOMBSTONE, "new1");
+        ring.partitionedSince = VirtualTime.now();
+        write(Cell.Kind.VALUE, "old1");
+        VirtualTime.spend(Duration.ofHours(4));
+        write(Cell.Kind.TOMBSTONE, "old1");
+        ring.partitionedSince = Instant.MAX;
+        cluster.hints.scheduleDelivery();
+        Instant deliveredAt = VirtualTime.now().plusSeconds(10);
+        VirtualTime.advanceTo(() -> deliveredAt);
+        invariants.check();
+
+        assertThatThrownBy(this::withdrawOldReplicas).hasMessageStartingWith("integrity/resurrected");
     }
 
     private void deleteBeforePowerFailureOf(List<Server> victims) {

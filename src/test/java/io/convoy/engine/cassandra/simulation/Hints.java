@@ -6,8 +6,10 @@ import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -21,6 +23,9 @@ final class Hints {
     private static final Duration PERIOD = Duration.ofSeconds(10);
 
     record Hint(Server holder, UUID target, SampleRow row, Cell cell, Instant createdAt) {}
+
+    /** The deletions that a replica still lacked when a hint brought it the deleted value. */
+    final Set<Cell> overtakenDeletions = new HashSet<>();
 
     private final List<Hint> pending = new ArrayList<>();
     private final ServerRing ring;
@@ -64,6 +69,11 @@ final class Hints {
                             .truncatedAt
                             .getOrDefault(hint.row().table.id(), Instant.MIN))) {
                 rows.apply(hint.row(), target.get(), hint.cell());
+                if (hint.row().acknowledged.kind() == Cell.Kind.TOMBSTONE
+                        && hint.cell().isValue()
+                        && hint.row().readOn(target.get()).equals(hint.cell())) {
+                    overtakenDeletions.add(hint.row().acknowledged);
+                }
             }
             hint.holder().count("type=HintsService,name=HintsSucceeded");
         }
