@@ -37,6 +37,9 @@ public final class AddDatacenterStrategy implements Strategy {
     private static final Choice LONGEST_FREEZE = Choice.of("longestFreeze", "none", "30m");
     private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
 
+    /** Only written scenarios choose {@code yes}: a further datacenter at the old site, which keeps its nodes and clients. */
+    private static final Choice STAYING = Choice.of("staying", "no");
+
     /** A sample leaves something out only if the keyspace has several parts. */
     private static final int MIN_SAMPLED_GIGABYTES = 9;
 
@@ -79,7 +82,8 @@ public final class AddDatacenterStrategy implements Strategy {
                 COMPARE,
                 THROTTLE,
                 LONGEST_FREEZE,
-                KEEP_OLD_DATA);
+                KEEP_OLD_DATA,
+                STAYING);
     }
 
     @Override
@@ -118,13 +122,20 @@ public final class AddDatacenterStrategy implements Strategy {
         return InventorySnippets.readCluster(ENTRY.formatted(
                         options.text(VERSION),
                         join(datacenters, number -> "{name: old%d, %s}"
-                                .formatted(number, listNodes(number, countNodes(OLD_NODES, options)))),
+                                        .formatted(number, listNodes(number, countNodes(OLD_NODES, options))))
+                                + describeStayingDatacenter(options),
                         join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
                                 .formatted(number, number, describeNewNodes(number, options))),
                         options.text(COMPARE))
                 + describeTargetKey(THROTTLE, options)
                 + describeTargetKey(LONGEST_FREEZE, options)
                 + describeTargetKey(KEEP_OLD_DATA, options));
+    }
+
+    private static String describeStayingDatacenter(Chosen options) {
+        return options.is(STAYING, "yes")
+                ? ", {name: %s, %s}".formatted(Server.STAYING_DATACENTER, listNodes(9, countNodes(OLD_NODES, options)))
+                : "";
     }
 
     private static String describeTargetKey(Choice key, Chosen options) {

@@ -10,6 +10,7 @@ import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /** Judges how Convoy treats the nodes: its permits, its schema freeze, its temporary settings and its deletions. */
 final class ClusterInvariants {
@@ -86,6 +87,7 @@ final class ClusterInvariants {
     }
 
     void checkEnd(RunState end) {
+        checkStayingDatacenter();
         if (end instanceof RunState.Succeeded) {
             ring.departed.stream()
                     .filter(server -> !server.isLost && !server.isNew())
@@ -102,12 +104,26 @@ final class ClusterInvariants {
                 }
             });
             if (!(end instanceof RunState.Abandoned)
-                    && (server.isNew() != end instanceof RunState.Succeeded || !server.hasClients())) {
+                    && ((!server.isStaying() && server.isNew() != end instanceof RunState.Succeeded)
+                            || !server.hasClients())) {
                 throw Invariant.LIVENESS.violated(
                         "unfinished",
                         "the run is " + end.word() + ", but " + server + " is a member of " + server.datacenter
                                 + " and the clients use " + cluster.clients.listUsedDatacenters());
             }
+        }
+    }
+
+    private void checkStayingDatacenter() {
+        boolean hasLostReplicas = ring.members.stream().anyMatch(Server::isStaying)
+                && Stream.of("data1", "system_auth")
+                        .anyMatch(keyspace ->
+                                ring.replicationOf(keyspace).replicasIn(Server.STAYING_DATACENTER) != cluster.replicas);
+        if (hasLostReplicas || ring.departed.stream().anyMatch(server -> server.isStaying() && !server.isLost)) {
+            throw Invariant.PROTECTION.violated("staying-reduced", "the staying datacenter has lost nodes or replicas");
+        }
+        if (cluster.repairs.hasMixedStayingData) {
+            throw Invariant.PROTECTION.violated("staying-repaired", "a repair has included the staying datacenter");
         }
     }
 

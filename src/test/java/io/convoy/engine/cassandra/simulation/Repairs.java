@@ -42,6 +42,9 @@ final class Repairs {
     /** When a repair last streamed a row. */
     Instant streamedAt = Instant.MIN;
 
+    /** Whether a repair has exchanged data between the staying datacenter and another. */
+    boolean hasMixedStayingData;
+
     private final SimulatedCluster cluster;
     private final ServerRing ring;
     private final List<Command> running = new ArrayList<>();
@@ -92,6 +95,8 @@ final class Repairs {
         running.add(command);
         cluster.startedWorkAt = VirtualTime.now();
         boolean isPreview = "ALL".equals(options.get("previewKind"));
+        hasMixedStayingData |=
+                !isPreview && bytes > 0 && datacenters.size() > 1 && datacenters.contains(Server.STAYING_DATACENTER);
         double weight = isPreview
                         && bytes > 0
                         && keyspace.startsWith("data")

@@ -25,6 +25,7 @@ final class Server {
             List.of("DropTruncateTableEnabled", "DropKeyspaceEnabled", "AlterTableEnabled");
 
     static final String NATIVE_TRANSPORT = "NativeTransportRunning";
+    static final String STAYING_DATACENTER = "staying";
     static final double DEFAULT_LIMIT = 24;
 
     private static final Map<String, String> SETTINGS = TestSettings.withAuthentication(
@@ -95,6 +96,10 @@ final class Server {
 
     boolean isNew() {
         return datacenter.startsWith("new");
+    }
+
+    boolean isStaying() {
+        return datacenter.equals(STAYING_DATACENTER);
     }
 
     boolean refusesDrops() {
