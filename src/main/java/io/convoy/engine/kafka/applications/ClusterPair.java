@@ -36,5 +36,8 @@ interface ClusterPair {
     /** Restarts MirrorMaker if necessary, and describes why it does not copy. */
     Optional<String> keepMirrorRunning();
 
+    /** Lets clients write to the released topics in the destination. */
+    void releaseWriteGrants();
+
     Map<String, GroupMove> moveOffsets(MirrorRoute route, Set<String> groups, boolean isReturning);
 }

@@ -138,16 +138,27 @@ final class CutoverPoll {
             move.storeIn(context.notes());
             if (move.stage() == Stage.RELEASED) {
                 recordReleases();
+                clusters.releaseWriteGrants();
             }
         }
     }
 
     private void recordReleases() {
+        List<ApplicationUse> released = graph.applications().stream()
+                .filter(application -> Optional.ofNullable(moves.get(application.name()))
+                        .filter(ApplicationMove::mayUseDestination)
+                        .isPresent())
+                .toList();
+        TopicOwnership.recordReaders(
+                released.stream()
+                        .flatMap(application -> application.groups().stream())
+                        .toList(),
+                released.stream()
+                        .flatMap(application -> application.reads().stream())
+                        .toList(),
+                context.notes());
         TopicOwnership.release(
-                graph.applications().stream()
-                        .filter(application -> Optional.ofNullable(moves.get(application.name()))
-                                .filter(ApplicationMove::mayUseDestination)
-                                .isPresent())
+                released.stream()
                         .flatMap(application -> application.writes().stream())
                         .flatMap(topic -> Stream.of(topic, step.prefix().orElse("") + topic))
                         .toList(),

@@ -19,6 +19,7 @@ import io.convoy.engine.kafka.offsets.GroupMove;
 import io.convoy.engine.kafka.offsets.GroupOffsetMover;
 import io.convoy.engine.kafka.offsets.MirrorRoute;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
+import io.convoy.engine.kafka.twoclusters.WriteGrantReleaser;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.HashMap;
@@ -93,6 +94,11 @@ final class LiveClusterPair implements ClusterPair {
     @Override
     public Optional<String> keepMirrorRunning() {
         return reconciler.keepRunning(context);
+    }
+
+    @Override
+    public void releaseWriteGrants() {
+        new WriteGrantReleaser(connections).release(context);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,8 +11,12 @@ public final class ReleasedGroups {
 
     private ReleasedGroups() {}
 
-    /** Lists the groups of the released applications. In a drain-out, it lacks those that were idle when they were asked. */
+    /** Lists the groups of the released applications. Convoy 0.3.0 recorded them only in the moves, and not the idle ones of a drain-out. */
     public static Set<String> listIn(RunNotes notes) {
+        TopicOwnership ownership = TopicOwnership.load(notes);
+        if (ownership.readers().isPresent()) {
+            return ownership.listReleasedGroups();
+        }
         return ApplicationMove.listIn(notes).stream()
                 .filter(ApplicationMove::mayUseDestination)
                 .flatMap(move ->

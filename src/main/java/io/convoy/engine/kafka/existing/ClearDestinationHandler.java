@@ -10,6 +10,8 @@ import io.convoy.engine.kafka.connection.TopicDeleter;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.twoclusters.OwnedAcls;
+import io.convoy.engine.kafka.twoclusters.WithheldGrants;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -48,7 +50,7 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
         return deleteOwnedTopics(connections, context, step.datacenter(), InternalTopics::isUserTopic)
                 .or(() -> deleteOwnedTopics(
                         connections, context, step.datacenter(), topic -> !InternalTopics.isUserTopic(topic)))
-                .or(() -> deleteAcls(destination, OwnedAcls.load(context.notes()), owned.borrowed()))
+                .or(() -> deleteAcls(destination, context.notes(), owned.borrowed()))
                 .orElseGet(() -> buildEvidence(step, destination, owned));
     }
 
@@ -76,7 +78,8 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
         return Optional.of(Outcome.waiting("Deleting " + Plurals.format(topics.size(), "topic"), POLL_INTERVAL));
     }
 
-    private static Optional<Outcome> deleteAcls(TopicAndGroupAdmin destination, OwnedAcls owned, Set<String> borrowed) {
+    private static Optional<Outcome> deleteAcls(TopicAndGroupAdmin destination, RunNotes notes, Set<String> borrowed) {
+        OwnedAcls owned = OwnedAcls.load(notes);
         if (owned.names().isEmpty()) {
             return Optional.empty();
         }
@@ -86,7 +89,7 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
                 .orElseThrow(
                         () -> new UnreachableKafkaException("The cluster no longer lists its ACLs to Convoy's login"))
                 .stream()
-                .filter(owned::contains)
+                .filter(WithheldGrants.load(notes).toPartFilter().or(owned::contains))
                 .filter(acl -> !protectsAny(acl, borrowed))
                 .toList();
         if (acls.isEmpty()) {

@@ -62,6 +62,10 @@ record MovedGroup(
 
     /** Returns whether the group has committed other offsets than these. Offsets that have expired do not count. */
     static boolean hasCommittedSince(Map<String, String> digests, GroupOffsetAdmin.Group group) {
-        return !digests.entrySet().containsAll(digest(group.offsets()).entrySet());
+        return hasCommittedSince(digests, group.offsets());
+    }
+
+    static boolean hasCommittedSince(Map<String, String> digests, Map<PartitionId, OffsetAndMetadata> offsets) {
+        return !digests.entrySet().containsAll(digest(offsets).entrySet());
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.offsets;
 
 import io.convoy.engine.kafka.connection.TopicLogs;
+import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
@@ -18,12 +19,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**
  * Which cluster owns each topic. The source does, until the topic's writers are released or a client writes to its copy.
  *
  * <ul>
  * <li>A released topic's settings no longer follow the source, and its readers cannot go back, even if its writer has.
+ * <li>Clients get their grants to write a topic only with its release.
+ * <li>A copy is replaced only while no client has been asked to use it.
  * <li>No group is translated past a copy's own records, and a rollback neither deletes them nor skips their input.
  * </ul>
  *
@@ -31,12 +35,14 @@ import java.util.function.Predicate;
  * @param services whether Kafka Connect or a schema registry has been asked, which write their own topics
  * @param ofApplications the topics of the released applications; empty until a step has moved applications
  * @param written the copies in which clients' own records were seen, by their names in the destination
+ * @param readers the consumers that may be in the destination now; empty until a step has moved some
  */
 public record TopicOwnership(
         boolean all,
         boolean services,
         Optional<Set<String>> ofApplications,
-        Optional<Map<String, OwnRecords>> written) {
+        Optional<Map<String, OwnRecords>> written,
+        Optional<Readers> readers) {
 
     private static final NoteKey<TopicOwnership> KEY = new NoteKey<>("kafka/released-topics", TopicOwnership.class);
 
@@ -52,6 +58,15 @@ public record TopicOwnership(
         }
     }
 
+    /**
+     * The groups that the destination owns, and the source's topics that they or other released consumers read.
+     *
+     * @param all whether all consumers have been asked to read MirrorMaker's copies
+     */
+    record Readers(boolean all, Set<String> groups, Set<String> topics) {
+        static final Readers ALL = new Readers(true, Set.of(), Set.of());
+    }
+
     /** Records the releases that follow from the run's position. */
     public static void record(Position position, RunNotes notes) {
         boolean all = position.plan().steps().subList(0, position.step() + 1).stream()
@@ -60,7 +75,14 @@ public record TopicOwnership(
                         .anyMatch(step -> step.scope() == MoveApplications.Scope.ALL);
         boolean services = position.startedSteps(StartService.class).findAny().isPresent();
         TopicOwnership known = load(notes);
-        new TopicOwnership(known.all || all, known.services || services, known.ofApplications, known.written)
+        boolean allReaders = position.plan().steps().subList(0, position.step() + 1).stream()
+                .anyMatch(step -> StepRole.RELEASES_CONSUMERS.matches(step) && StepRole.STARTS_CLIENTS.matches(step));
+        new TopicOwnership(
+                        known.all || all,
+                        known.services || services,
+                        known.ofApplications,
+                        known.written,
+                        allReaders ? Optional.of(Readers.ALL) : known.readers)
                 .save(notes);
     }
 
@@ -68,7 +90,43 @@ public record TopicOwnership(
         TopicOwnership known = load(notes);
         Set<String> names = new TreeSet<>(topics);
         known.ofApplications.ifPresent(names::addAll);
-        new TopicOwnership(known.all, known.services, Optional.of(names), known.written).save(notes);
+        new TopicOwnership(known.all, known.services, Optional.of(names), known.written, known.readers).save(notes);
+    }
+
+    /** Replaces the released groups and their topics. Unlike a writer, a reader that goes back leaves nothing behind. */
+    public static void recordReaders(Collection<String> groups, Collection<String> topics, RunNotes notes) {
+        TopicOwnership known = load(notes);
+        new TopicOwnership(
+                        known.all,
+                        known.services,
+                        known.ofApplications,
+                        known.written,
+                        Optional.of(new Readers(false, new TreeSet<>(groups), new TreeSet<>(topics))))
+                .save(notes);
+    }
+
+    /** Lists the groups of the released applications. */
+    public Set<String> listReleasedGroups() {
+        return readers.map(Readers::groups).orElse(Set.of());
+    }
+
+    /** Returns whether a group of the source has other offsets than those that were moved to the destination. */
+    public static boolean hasCommittedAfterLeaving(GroupState group, RunNotes notes) {
+        Map<PartitionId, OffsetAndMetadata> offsets = new TreeMap<>();
+        group.committed().forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
+        return MovedGroup.find(notes, group.name())
+                .filter(moved -> moved.forward() && MovedGroup.hasCommittedSince(moved.left(), offsets))
+                .isPresent();
+    }
+
+    /** Kafka Connect may use any topic. So may the processors that move with all consumers in a plan without applications. */
+    public boolean mayClientsUseAnyTopic() {
+        return all || services || readers.filter(Readers::all).isPresent();
+    }
+
+    /** Returns whether the run is known to be at a step at which some topics must not be written in the destination. */
+    public static boolean restrictsWrites(RunNotes notes) {
+        return notes.find(KEY).filter(known -> !known.mayClientsUseAnyTopic()).isPresent();
     }
 
     public static Predicate<TopicDefinition> loadReleaseFilter(RunNotes notes) {
@@ -126,15 +184,17 @@ public record TopicOwnership(
                                         .orElseGet(() -> kept.orElseThrow().findEnd(index)));
             });
         });
-        return new TopicOwnership(all, services, ofApplications, Optional.of(topics));
+        return new TopicOwnership(all, services, ofApplications, Optional.of(topics), readers);
     }
 
     public static TopicOwnership load(RunNotes notes) {
-        return notes.find(KEY).orElseGet(() -> new TopicOwnership(false, false, Optional.empty(), Optional.empty()));
+        return notes.find(KEY)
+                .orElseGet(
+                        () -> new TopicOwnership(false, false, Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
     void save(RunNotes notes) {
-        if (!equals(load(notes))) {
+        if (!notes.find(KEY).equals(Optional.of(this))) {
             notes.put(KEY, this);
         }
     }

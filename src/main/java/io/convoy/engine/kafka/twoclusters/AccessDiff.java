@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +40,7 @@ public final class AccessDiff {
     private final Map<String, AccessEntry> sourceEntries;
     private final Map<String, AccessEntry> destinationEntries;
     private final AccessRules source;
+    private final DestinationAcls acls;
     private final Optional<AccessLedger> ledger;
     private final String destinationName;
 
@@ -61,11 +61,14 @@ public final class AccessDiff {
     private AccessDiff(AccessRules source, AccessRules destination, StepContext context) {
         this.source = source;
         this.sourceEntries = AccessEntry.listIn(source);
-        this.destinationEntries = AccessEntry.listIn(destination);
+        this.isTenant = ExistingTarget.of(context.cluster()).isPresent();
+        this.acls = new DestinationAcls(source.allAcls(), destination.allAcls(), isTenant, context.notes());
+        this.destinationEntries = AccessEntry.listIn(
+                new AccessRules(Optional.of(acls.list()), destination.quotas(), destination.users()));
         this.onlyInDestination = new HashMap<>(destinationEntries);
         onlyInDestination.keySet().removeAll(sourceEntries.keySet());
         this.ledger = AccessLedger.find(context.notes());
-        this.isTenant = ExistingTarget.of(context.cluster()).isPresent();
+
         if (isTenant) {
             Set<String> owned = OwnedAcls.load(context.notes()).names();
             destinationEntries.keySet().removeIf(name -> !sourceEntries.containsKey(name) && !owned.contains(name));
@@ -171,7 +174,7 @@ public final class AccessDiff {
         boolean isInUse = !(missing.isEmpty() && surplus.isEmpty()) && hasClients.getAsBoolean();
         List<AccessEntry> additions = listAdditions(isInUse);
         List<AccessEntry> removals = listRemovals(isInUse);
-        if (isTenant && OwnedAcls.announce(additions, notes)) {
+        if (isTenant && OwnedAcls.announce(acls.listCreated(selectAcls(additions)), notes)) {
             return Optional.of("Preparing " + Plurals.format(additions.size(), "ACL") + " for " + destinationName);
         }
         Set<String> copied = new HashSet<>(ledger.get().copied());
@@ -192,7 +195,7 @@ public final class AccessDiff {
                         + " ACLs and quotas in " + destinationName);
     }
 
-    private static void add(List<AccessEntry> entries, AccessAdmin destination) {
+    private void add(List<AccessEntry> entries, AccessAdmin destination) {
         Map<ClientQuotaEntity, Map<String, Double>> quotas = new HashMap<>();
         for (AccessEntry entry : entries) {
             if (entry instanceof Quota quota) {
@@ -203,25 +206,22 @@ public final class AccessDiff {
         if (!quotas.isEmpty()) {
             destination.setQuotas(quotas);
         }
-        changeAcls(entries, destination::addAcls);
+        acls.add(selectAcls(entries), destination);
     }
 
-    private static void remove(List<AccessEntry> entries, AccessAdmin destination) {
+    private void remove(List<AccessEntry> entries, AccessAdmin destination) {
         for (AccessEntry entry : entries) {
             if (entry instanceof Quota quota) {
                 destination.removeQuota(quota.entity(), quota.key());
             }
         }
-        changeAcls(entries, destination::removeAcls);
+        acls.remove(selectAcls(entries), destination);
     }
 
-    private static void changeAcls(List<AccessEntry> entries, Consumer<List<AclBinding>> change) {
-        List<AclBinding> acls = entries.stream()
+    private static List<AclBinding> selectAcls(List<AccessEntry> entries) {
+        return entries.stream()
                 .flatMap(entry -> entry instanceof Acl acl ? Stream.of(acl.binding()) : Stream.empty())
                 .toList();
-        if (!acls.isEmpty()) {
-            change.accept(acls);
-        }
     }
 
     /** Lists every difference with its remedy. */
@@ -252,7 +252,10 @@ public final class AccessDiff {
                 StepObjection.Kind.WAIVABLE,
                 entry.name(),
                 "The source does not have it" + (isCopied(entry) ? " any more" : "") + ". Remove it from "
-                        + destinationName + " unless it is needed there")));
+                        + destinationName + " unless it is needed there"
+                        + (entry instanceof Acl acl && !acls.present().contains(acl.binding())
+                                ? ". Until its topics are released, it consists of narrower ACLs of that principal"
+                                : ""))));
         return objections;
     }
 

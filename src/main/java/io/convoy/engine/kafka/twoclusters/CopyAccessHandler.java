@@ -54,17 +54,22 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
         }
         List<StepObjection> differences = diff.listObjections();
         List<String> manualActions = listManualActions(step, differences, diff.required());
+        int withheldCount = WithheldGrants.load(context.notes()).grants().size();
+        String withheld = withheldCount == 0
+                ? ""
+                : ". Writing is withheld from " + Plurals.format(withheldCount, "ACL")
+                        + " until the producers are asked to move";
         if (manualActions.isEmpty() && ExistingTarget.isAt(context.cluster(), step.destination())) {
             return Outcome.done(step.destination() + " has "
                     + Plurals.format(diff.required().allAcls().size(), "ACL")
                     + " on the moved names, in place of the source's "
-                    + sourceRules.allAcls().size() + ". Quotas were not copied");
+                    + sourceRules.allAcls().size() + ". Quotas were not copied" + withheld);
         }
         if (manualActions.isEmpty()) {
             return Outcome.done(step.destination() + " has everything of " + step.source() + ": "
                     + Plurals.format(sourceRules.allAcls().size(), "ACL") + ", "
                     + Plurals.format(sourceRules.quotas().size(), "quota") + " and "
-                    + Plurals.format(sourceRules.users().size(), "SCRAM user"));
+                    + Plurals.format(sourceRules.users().size(), "SCRAM user") + withheld);
         }
         if (context.confirmation().isEmpty()) {
             return Outcome.waiting(

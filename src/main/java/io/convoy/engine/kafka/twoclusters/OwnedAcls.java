@@ -20,9 +20,10 @@ public record OwnedAcls(Set<String> names) {
     }
 
     /** Stores the entries' names, and returns whether any is new. */
-    static boolean announce(List<AccessEntry> entries, RunNotes notes) {
+    static boolean announce(List<AclBinding> entries, RunNotes notes) {
         Set<String> names = new TreeSet<>(load(notes).names());
-        boolean isChanged = names.addAll(entries.stream().map(AccessEntry::name).toList());
+        boolean isChanged =
+                names.addAll(entries.stream().map(TenantAcls::describe).toList());
         if (isChanged) {
             notes.put(KEY, new OwnedAcls(names));
         }

@@ -132,6 +132,9 @@ class CutoverPollBenchmark implements ClusterPair {
     }
 
     @Override
+    public void releaseWriteGrants() {}
+
+    @Override
     public Optional<String> keepMirrorRunning() {
         return Optional.empty();
     }

@@ -126,6 +126,9 @@ final class FakeClusterPair implements ClusterPair {
     }
 
     @Override
+    public void releaseWriteGrants() {}
+
+    @Override
     public Optional<String> keepMirrorRunning() {
         return Optional.empty();
     }

@@ -53,6 +53,9 @@ final class Client {
 
     boolean isTransactional;
 
+    /** No ACL keeps it from writing. */
+    boolean isSuperUser;
+
     Client(String name, List<String> reads, List<String> writes) {
         this.name = name;
         this.reads = new ArrayList<>(reads);

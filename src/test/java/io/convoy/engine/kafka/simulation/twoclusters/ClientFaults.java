@@ -58,6 +58,26 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
         return faults;
     }
 
+    List<Fault> listScripted() {
+        return List.of(
+                Fault.of(
+                        "make-super-user",
+                        chosen -> estate.findClient(chosen.text(CLIENT)).orElseThrow().isSuperUser = true,
+                        CLIENT),
+                Fault.of(
+                        "assign-in-source",
+                        chosen -> commitInSource(
+                                estate.findClient(chosen.text(CLIENT)).orElseThrow()),
+                        CLIENT));
+    }
+
+    /** A forgotten instance reads with {@code assign()}, so its group has no member. */
+    private void commitInSource(Client client) {
+        client.reads.stream()
+                .flatMap(topic -> estate.source.listLogs(topic).stream())
+                .forEach(log -> estate.source.getOrCreateGroup(client.name).commit(log.id, log.end));
+    }
+
     private void interrupt(Chosen chosen, Function<Client, Outage> cause) {
         estate.findClient(chosen.text(CLIENT)).ifPresent(client -> {
             cause.apply(client).extend(chosen.duration(DURATION));

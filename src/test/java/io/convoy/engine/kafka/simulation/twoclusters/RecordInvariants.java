@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Judges durability and integrity from the logs and from what the clients receive. Reading a record twice is allowed. */
@@ -86,6 +87,17 @@ final class RecordInvariants {
                         Invariant.PROTECTION,
                         "false-proof",
                         client + " is proven, but has never worked in " + estate.destination));
+    }
+
+    /** Checks a write that the client's owner was asked to make. */
+    void checkWriteAccess(Client client, RecordCluster cluster, String topic) {
+        if (cluster.authorizer.allows(Client.PRINCIPAL, AclOperation.READ, topic)
+                && !cluster.authorizer.allows(Client.PRINCIPAL, AclOperation.WRITE, topic)) {
+            report(
+                    Invariant.PROTECTION,
+                    "withheld",
+                    client + " was asked to move, but may only read " + topic + " in " + cluster);
+        }
     }
 
     void checkOwnership(TopicOwnership ownership) {

@@ -130,6 +130,11 @@ final class TwoKafkaWorld implements World {
     }
 
     @Override
+    public List<Fault> listScriptedFaults() {
+        return new ClientFaults(estate, workload, requireNonNull(owners)).listScripted();
+    }
+
+    @Override
     public void begin(SimulatedConvoy convoy) {
         workload.begin();
         link.observeChanges(change -> protection.compareAccess());

@@ -50,7 +50,10 @@ final class Workload {
 
     /** Sends records to each of the client's topics. A send that fails is not acknowledged, and not repeated. */
     void write(Client client, int count) {
-        client.writesTo.forEach((topic, cluster) -> send(client, client.name, cluster, topic, count));
+        client.writesTo.forEach((topic, cluster) -> {
+            invariants.checkWriteAccess(client, cluster, topic);
+            send(client, client.name, cluster, topic, count);
+        });
         client.undeclaredOutput.ifPresent(topic -> client.readsFrom.stream()
                 .findFirst()
                 .ifPresent(cluster -> send(client, "the undeclared writer " + client, cluster, topic, count)));
@@ -61,7 +64,7 @@ final class Workload {
         if (logs.isEmpty()
                 || !canUse(client, cluster)
                 || !cluster.isAvailable()
-                || !cluster.authorizer.allows(Client.PRINCIPAL, AclOperation.WRITE, topic)) {
+                || !(client.isSuperUser || cluster.authorizer.allows(Client.PRINCIPAL, AclOperation.WRITE, topic))) {
             return;
         }
         for (int sent = 0; sent < count; sent++) {
