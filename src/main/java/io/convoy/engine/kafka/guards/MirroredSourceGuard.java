@@ -5,12 +5,15 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.offsets.ContentSampler;
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.engine.kafka.twoclusters.EndOffsets;
+import io.convoy.engine.kafka.twoclusters.GroupWaivers;
 import io.convoy.engine.kafka.twoclusters.MirrorBacklog;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
 import io.convoy.migration.execution.guard.DeletionGuard;
+import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Allows the source cluster of a MirrorMaker migration to be deleted only when its last record has been copied to the
@@ -107,6 +111,7 @@ public final class MirroredSourceGuard implements DeletionGuard {
         }
         ClusterContents destination = clusters.openSide(context, run.destination());
         List<StepObjection> accessDifferences = run.listAccessObjections(source, destination, context);
+        List<StepObjection> lateReaders = listLateReaders(run, source, context);
         MirrorReading reading = run.readMirror(source, destination);
         MirrorHistory history = MirrorHistory.observe(reading, false, context);
         Map<String, String> incompleteCopies = history.describeIncompleteCopies();
@@ -145,6 +150,10 @@ public final class MirroredSourceGuard implements DeletionGuard {
         if (!accessDifferences.isEmpty()) {
             remedies.add("Resolve the differences in access.");
         }
+        if (!lateReaders.isEmpty()) {
+            remedies.add(
+                    "Move the consumers that still read in " + run.source() + ", and then delete their groups there.");
+        }
         if (!incompleteCopies.keySet().stream().allMatch(history::isBeingCompared)
                 || !samples.differences().isEmpty()) {
             remedies.add(MirrorHistory.REMEDY);
@@ -159,9 +168,22 @@ public final class MirroredSourceGuard implements DeletionGuard {
         if (!backlog.isEmpty()) {
             remedies.add(resumeCopying(hasMirror, context));
         }
-        return losses.raiseObjections(String.join(" ", remedies), accessDifferences)
+        return losses.raiseObjections(
+                        String.join(" ", remedies),
+                        Stream.concat(accessDifferences.stream(), lateReaders.stream())
+                                .toList())
                 .or(() -> losses.awaitQuiet(ends.firstRead(), run.quiet()))
                 .or(samples::awaitRemaining);
+    }
+
+    /** A consumer that uses {@code assign()} is no member of its group, so only its commits show that it has stayed behind. */
+    private static List<StepObjection> listLateReaders(TwoClusterRun run, ClusterContents source, StepContext context) {
+        return source.readGroups().stream()
+                .filter(group -> TopicOwnership.hasCommittedAfterLeaving(group, context.notes()))
+                .map(group -> GroupWaivers.toObjection(
+                        group.name(), "has committed in " + run.source() + " since it was moved"))
+                .filter(objection -> !StepObjections.isWaived(context, objection.name()))
+                .toList();
     }
 
     private String resumeCopying(boolean hasMirror, StepContext context) {

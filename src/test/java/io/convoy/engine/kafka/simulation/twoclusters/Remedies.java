@@ -94,6 +94,9 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
     }
 
     private boolean helpGroup(Client client, StepObjection objection) {
+        if (objection.detail().startsWith("has committed in " + estate.source)) {
+            return estate.source.groups.remove(client.name) != null;
+        }
         if (objection.detail().contains("start its consumers")) {
             return client.readsFrom.add(findClusterToLeave());
         }
