@@ -105,7 +105,7 @@ final class AftercareWalkthrough implements AutoCloseable {
         softly.assertThat(awaitItem("monitoring", item -> hasState(item, "DONE"))
                         .path("evidence")
                         .toString())
-                .contains("scrapes 2 of 2 new nodes", "Compared 1 alert rule");
+                .contains("scrapes 3 of 3 new nodes", "Compared 1 alert rule");
     }
 
     private static NodeTables openTables(String node) {
@@ -211,3 +211,4 @@ final class AftercareWalkthrough implements AutoCloseable {
         prometheus.close();
     }
 }
+//+imports

@@ -25,7 +25,7 @@ class FirstCassandraMoveIT {
 
     private static final List<String> OLD_NODES = List.of("10.2.1.1", "10.2.1.2", "10.2.1.3");
     private static final String LOST_NODE = "10.2.1.3";
-    private static final List<String> NEW_NODES = List.of("10.2.2.1", "10.2.2.2");
+    private static final List<String> NEW_NODES = List.of("10.2.2.1", "10.2.2.2", "10.2.2.3");
     private static final String OLD_DATACENTER = "us-east";
     private static final String NEW_DATACENTER = "europe-west3";
 
@@ -105,11 +105,11 @@ class FirstCassandraMoveIT {
         softly.assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");
 
         run.awaitLifecycle("DELETED", "orders-us-1", "orders-us-2");
-        run.awaitLifecycle("RUNNING", "orders-eu-1", "orders-eu-2");
+        run.awaitLifecycle("RUNNING", "orders-eu-1", "orders-eu-2", "orders-eu-3");
         softly.assertThat(page.runThrough("convoy status"))
-                .contains("2 nodes; gcp/europe-west3")
+                .contains("3 nodes; gcp/europe-west3")
                 .containsPattern("orders-eu-1 .* RUNNING")
-                .containsPattern("orders-eu-2 .* RUNNING")
+                .containsPattern("orders-eu-2 .* RUNNING").containsPattern("orders-eu-3 .* RUNNING")
                 .containsPattern("orders-us-1 .* DELETED")
                 .containsPattern("orders-us-2 .* DELETED");
         page.runToEnd();
@@ -148,9 +148,9 @@ class FirstCassandraMoveIT {
     }
 
     private void assertEachNodeIsListedOnce(RunObserver run) throws IOException {
-        run.awaitLifecycle("RUNNING", "orders-us-1", "orders-us-2", "orders-us-3", "orders-eu-1", "orders-eu-2");
+        run.awaitLifecycle("RUNNING", "orders-us-1", "orders-us-2", "orders-us-3", "orders-eu-1", "orders-eu-2", "orders-eu-3");
         softly.assertThat(run.getJson("/clusters/orders/status").path("nodes").size())
-                .isEqualTo(5);
+                .isEqualTo(6);
     }
 
     /** The cutover has been answered, and an old machine has vanished. One statement must be all that the operator has to do. */
@@ -181,7 +181,7 @@ class FirstCassandraMoveIT {
                 .containsPattern("orders-eu-1 +: .*unreachable=0 +failed=0");
         softly.assertThat(shell.run("cd provisioners/opentofu && tofu init -no-color"
                         + " && tofu plan -no-color -var-file=../../new-nodes/convoy.auto.tfvars.json"))
-                .contains("orders-eu-1.internal", "orders-eu-2.internal", "4 to add");
+                .contains("orders-eu-1.internal", "orders-eu-2.internal", "orders-eu-3.internal", "6 to add");
     }
 
     private void assertOldNodesAreStopped() {
@@ -216,3 +216,4 @@ class FirstCassandraMoveIT {
         return shell.root().resolve("hosts").resolve(address);
     }
 }
+//+imports
