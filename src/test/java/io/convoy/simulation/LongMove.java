@@ -46,6 +46,7 @@ public final class LongMove {
     private static final Duration REVIEW_INTERVAL = Duration.ofMinutes(20);
     private static final Duration LONGEST_OBJECTION = Duration.ofDays(3);
     private static final Duration LONGEST_MOVE = Duration.ofDays(200);
+ private static final int POLLS_PER_REPORT = 100;
 
     /** The field keeps the logger, and with it the level. */
     private static final Logger SERVER_LOG = Logger.getLogger("io.convoy.migration");
@@ -137,6 +138,9 @@ public final class LongMove {
         long polls = 0;
         try {
             for (; !tables.current().state().isFinal(); polls++) {
+                if (polls % POLLS_PER_REPORT == 0 && Boolean.getBoolean("convoy.simulation.progress")) {
+                    System.out.printf("poll %d at %s: %.400s%n", polls, VirtualTime.now(), convoy.state());
+                }
                 pollAndWait(attempt -> {
                     require(!(convoy.state() instanceof RunState.NeedsAttention), "needs attention");
                     require(since(VirtualTime.START).compareTo(LONGEST_MOVE) < 0, "does not end");
