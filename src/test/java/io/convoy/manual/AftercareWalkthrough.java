@@ -211,4 +211,3 @@ final class AftercareWalkthrough implements AutoCloseable {
         prometheus.close();
     }
 }
-//+imports

@@ -109,7 +109,8 @@ class FirstCassandraMoveIT {
         softly.assertThat(page.runThrough("convoy status"))
                 .contains("3 nodes; gcp/europe-west3")
                 .containsPattern("orders-eu-1 .* RUNNING")
-                .containsPattern("orders-eu-2 .* RUNNING").containsPattern("orders-eu-3 .* RUNNING")
+                .containsPattern("orders-eu-2 .* RUNNING")
+                .containsPattern("orders-eu-3 .* RUNNING")
                 .containsPattern("orders-us-1 .* DELETED")
                 .containsPattern("orders-us-2 .* DELETED");
         page.runToEnd();
@@ -148,7 +149,8 @@ class FirstCassandraMoveIT {
     }
 
     private void assertEachNodeIsListedOnce(RunObserver run) throws IOException {
-        run.awaitLifecycle("RUNNING", "orders-us-1", "orders-us-2", "orders-us-3", "orders-eu-1", "orders-eu-2", "orders-eu-3");
+        run.awaitLifecycle(
+                "RUNNING", "orders-us-1", "orders-us-2", "orders-us-3", "orders-eu-1", "orders-eu-2", "orders-eu-3");
         softly.assertThat(run.getJson("/clusters/orders/status").path("nodes").size())
                 .isEqualTo(6);
     }
@@ -216,4 +218,3 @@ class FirstCassandraMoveIT {
         return shell.root().resolve("hosts").resolve(address);
     }
 }
-//+imports

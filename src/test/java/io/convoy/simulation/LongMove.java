@@ -46,7 +46,7 @@ public final class LongMove {
     private static final Duration REVIEW_INTERVAL = Duration.ofMinutes(20);
     private static final Duration LONGEST_OBJECTION = Duration.ofDays(3);
     private static final Duration LONGEST_MOVE = Duration.ofDays(200);
- private static final int POLLS_PER_REPORT = 100;
+    private static final int POLLS_PER_REPORT = 100;
 
     /** The field keeps the logger, and with it the level. */
     private static final Logger SERVER_LOG = Logger.getLogger("io.convoy.migration");

@@ -17,6 +17,9 @@ public interface LongMoveWorld {
     /** Returns the plan that the production planner has made. */
     ChangePlan plan();
 
+    /** Calls the observer whenever a server stops or starts. */
+    default void observeOutages(Runnable observer) {}
+
     /** Does what the current step asks people to do, such as moving the clients. */
     void act(Position position);
 

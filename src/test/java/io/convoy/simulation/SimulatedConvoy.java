@@ -37,6 +37,7 @@ public final class SimulatedConvoy {
 
     private static final Duration LEASE_INTERVAL = Duration.ofMinutes(5);
     private static final Duration SERVERS_LEASE_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration SERVERS_OBSERVATION_INTERVAL = Duration.ofMinutes(1);
     private static final Duration DRIFT_INTERVAL = Duration.ofHours(1);
     private static final Duration DRIFT_CONFIRMATION_DELAY = Duration.ofSeconds(10);
 
@@ -62,6 +63,7 @@ public final class SimulatedConvoy {
         link.onLostAnswer = () -> VirtualTime.after(SERVERS_LEASE_INTERVAL, this::checkLeases);
         VirtualTime.every(LEASE_INTERVAL, this::checkLeases);
         VirtualTime.every(DRIFT_INTERVAL, this::checkDrift);
+        world.observeOutages(() -> VirtualTime.after(SERVERS_OBSERVATION_INTERVAL, this::observe));
     }
 
     /** Returns a bean of the current process. Callers must not keep it, because a kill replaces it. */
@@ -206,11 +208,15 @@ public final class SimulatedConvoy {
         });
     }
 
+    private void observe() {
+        execute(() -> get(Runner.class).observe(id()));
+    }
+
     private void checkDrift() {
         Runnable check = () ->
                 execute(() -> monitor(() -> StandIns.call(get(beans.findType("DriftDetector")), "checkRun", id())));
         check.run();
-        execute(() -> get(Runner.class).observe(id()));
+        observe();
         if (tables.hasUnconfirmedDrift()) {
             VirtualTime.after(DRIFT_CONFIRMATION_DELAY, check);
         }

@@ -4,6 +4,8 @@ import io.convoy.engine.cassandra.baseline.HintLossSnapshot.NodeCounters;
 import io.convoy.engine.cassandra.baseline.PossibleLoss.Cause;
 import io.convoy.engine.cassandra.baseline.RingObservation.ObservedNode;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,15 +22,21 @@ final class LossDetector {
 
     private final RingObservation before;
     private final RingObservation after;
+    private final Instant recordStart;
+    private final Instant gapEnd;
     private final List<PossibleLoss> losses = new ArrayList<>();
 
-    private LossDetector(RingObservation before, RingObservation after) {
+    private LossDetector(RingObservation before, RingObservation after, Instant recordStart, Instant gapEnd) {
         this.before = before;
         this.after = after;
+        this.recordStart = recordStart;
+        this.gapEnd = gapEnd;
     }
 
-    static List<PossibleLoss> listLosses(RingObservation before, RingObservation after) {
-        LossDetector detector = new LossDetector(before, after);
+    /** Lists the events. {@code gapEnd} is the end of the last time in which the {@link OutageWatch} had no view. */
+    static List<PossibleLoss> listLosses(
+            RingObservation before, RingObservation after, Instant recordStart, Instant gapEnd) {
+        LossDetector detector = new LossDetector(before, after, recordStart, gapEnd);
         Set<String> targetsOfDroppedHints = after.toSnapshot().findTargetsOfLostHintsSince(before.toSnapshot());
         before.nodes().forEach(detector::checkDeparture);
         after.nodes().forEach((hostId, node) -> {
@@ -42,7 +50,11 @@ final class LossDetector {
 
     private void checkDeparture(String hostId, ObservedNode node) {
         if (!after.nodes().containsKey(hostId)) {
-            add(Cause.LOST_STORAGE, hostId, node, 1);
+            add(
+                    Cause.LOST_STORAGE,
+                    hostId,
+                    node,
+                    Math.max(node.silentNodes(), 1 + listOverlapping(node).size()));
             if (after.listNodesIn(node.datacenter()).size()
                     < before.listNodesIn(node.datacenter()).size()) {
                 add(Cause.FEWER_NODES, hostId, node, 1);
@@ -64,7 +76,7 @@ final class LossDetector {
         }
         if (known == null || known.counters().isEmpty()) {
             add(Cause.RESTART, hostId, node, 1);
-            if (known != null) {
+            if (known != null && !hasStorageOlderThanRecord(current)) {
                 add(Cause.UNKNOWN_STORAGE, hostId, node, 1);
             }
             return;
@@ -80,30 +92,48 @@ final class LossDetector {
         }
     }
 
+    /** The storage id is the time of the node's first start, in microseconds. */
+    private boolean hasStorageOlderThanRecord(NodeCounters node) {
+        return node.storageId()
+                .filter(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS).isBefore(recordStart))
+                .isPresent();
+    }
+
     private void checkStorage(String hostId, ObservedNode known, Optional<Long> previous, Optional<Long> current) {
         if (previous.isEmpty() || current.isEmpty()) {
             add(Cause.UNKNOWN_STORAGE, hostId, known, 1);
         } else if (!previous.equals(current)) {
-            add(Cause.LOST_STORAGE, hostId, known, 1);
+            add(
+                    Cause.LOST_STORAGE,
+                    hostId,
+                    known,
+                    Math.max(known.silentNodes(), listOverlapping(known).size()));
             add(Cause.NEW_STORAGE, hostId, known, 1);
         }
     }
 
     /** Two outages were apart only if a reading has shown one node back while the other still ran its former process. */
-    private void checkOutage(String hostId, ObservedNode known, long startMillis) {
-        List<ObservedNode> members = after.listNodesIn(known.datacenter());
-        List<ObservedNode> overlapping = members.stream()
+    private List<ObservedNode> listOverlapping(ObservedNode known) {
+        return after.listNodesIn(known.datacenter()).stream()
                 .filter(node -> node.restartSeenAt().isAfter(known.answeredAt()))
                 .toList();
-        int startedTogether = (int) overlapping.stream()
+    }
+
+    private void checkOutage(String hostId, ObservedNode known, long startMillis) {
+        List<ObservedNode> members = after.listNodesIn(known.datacenter());
+        List<ObservedNode> overlapping = listOverlapping(known);
+        List<ObservedNode> startedTogether = overlapping.stream()
                 .filter(node -> hasStartedWith(node, startMillis))
-                .count();
-        int joint = Math.max(startedTogether, Math.min(overlapping.size(), known.silentNodes()));
+                .toList();
+        int joint = Math.max(startedTogether.size(), Math.min(overlapping.size(), known.silentNodes()));
         if (joint > 1) {
-            add(Cause.JOINT_OUTAGE, hostId, known, joint);
+            add(Cause.JOINT_OUTAGE, hostId, known, joint, countRacksIfConfined(known, startedTogether));
         }
         if (joint == 1 || overlapping.size() > joint) {
-            add(Cause.UNSEEN_OUTAGE, hostId, known, overlapping.size());
+            Cause cause = overlapping.size() > 1 && hasAnyStartedInGap(known, overlapping)
+                    ? Cause.UNWATCHED_OUTAGE
+                    : Cause.UNSEEN_OUTAGE;
+            add(cause, hostId, known, overlapping.size(), countRacksIfConfined(known, overlapping));
         }
         // Each coordinator counts the hints that it drops, so one that keeps running still reports a long outage.
         if (overlapping.size() == members.size()
@@ -111,6 +141,24 @@ final class LossDetector {
                         || known.answeredAt().plus(CLOSE_READINGS).isBefore(after.at()))) {
             add(Cause.LOST_COUNTERS, hostId, known, 1);
         }
+    }
+
+    private boolean hasAnyStartedInGap(ObservedNode known, List<ObservedNode> restarted) {
+        return known.answeredAt().isBefore(gapEnd)
+                && restarted.stream()
+                        .anyMatch(node -> node.counters().orElseThrow().startMillis() <= gapEnd.toEpochMilli());
+    }
+
+    /** Returns the number of the datacenter's racks if the outage stayed within the node's own. */
+    private Optional<Integer> countRacksIfConfined(ObservedNode known, List<ObservedNode> group) {
+        if (known.silentAcrossRacks().orElse(false)
+                || group.stream().anyMatch(node -> !node.rack().equals(known.rack()))) {
+            return Optional.empty();
+        }
+        return Optional.of((int) after.listNodesIn(known.datacenter()).stream()
+                .map(ObservedNode::rack)
+                .distinct()
+                .count());
     }
 
     /** A group is recorded for its last node: the last to answer, and within one reading the last to start. */
@@ -121,8 +169,12 @@ final class LossDetector {
     }
 
     private void add(Cause cause, String hostId, ObservedNode known, int nodes) {
+        add(cause, hostId, known, nodes, Optional.empty());
+    }
+
+    private void add(Cause cause, String hostId, ObservedNode known, int nodes, Optional<Integer> inOneOfRacks) {
         boolean wasIdle =
                 after.isIdleSince(known.datacenter(), known.answeredAt().minus(HintCounters.LISTING_DELAY));
-        losses.add(new PossibleLoss(cause, known.datacenter(), hostId, after.at(), nodes, wasIdle));
+        losses.add(new PossibleLoss(cause, known.datacenter(), hostId, after.at(), nodes, wasIdle, inOneOfRacks));
     }
 }

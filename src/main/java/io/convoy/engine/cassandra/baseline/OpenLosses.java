@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 /**
  * The possible losses that no comparison has covered yet.
  *
- * @param replicas the replication factor in the flow's destination
+ * @param replicas the keyspaces' replication factors in the flow's destination
  */
-public record OpenLosses(WriteFlow flow, int replicas, List<PossibleLoss> losses) {
+public record OpenLosses(WriteFlow flow, Set<Integer> replicas, List<PossibleLoss> losses) {
 
     public OpenLosses {
         losses = List.copyOf(losses);

@@ -3,6 +3,8 @@ package io.convoy.engine.cassandra.baseline;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -12,8 +14,16 @@ import java.util.stream.Collectors;
  * @param at the time of the reading that showed it
  * @param nodes for an outage, how many nodes of the datacenter it may have included
  * @param wasIdle whether the datacenter was seen to coordinate no client's write, before the event and after it
+ * @param inOneOfRacks for an outage within one rack, the number of the datacenter's racks
  */
-public record PossibleLoss(Cause cause, String datacenter, String hostId, Instant at, int nodes, boolean wasIdle) {
+public record PossibleLoss(
+        Cause cause,
+        String datacenter,
+        String hostId,
+        Instant at,
+        int nodes,
+        boolean wasIdle,
+        Optional<Integer> inOneOfRacks) {
 
     /** The kinds of event. A coordinator holds hints for any range, so what it loses affects the whole ring. */
     public enum Cause {
@@ -21,6 +31,7 @@ public record PossibleLoss(Cause cause, String datacenter, String hostId, Instan
         NEW_STORAGE(false, "a node of %s was added or replaced"),
         UNKNOWN_STORAGE(false, "a node of %s may have been replaced"),
         JOINT_OUTAGE(false, "nodes of %s were down together"),
+        UNWATCHED_OUTAGE(false, "nodes of %s were restarted while Convoy could not watch them"),
         UNSEEN_OUTAGE(false, "a quorum of %s may have been down"),
         RESTART(true, "a node of %s was restarted"),
         LOST_STORAGE(true, "a node of %s was lost with its hints"),
@@ -43,14 +54,25 @@ public record PossibleLoss(Cause cause, String datacenter, String hostId, Instan
     /** When a large cluster must compare the ranges. Weekly reboots would never let it finish if each event counted at once. */
     enum Urgency {
         HARMLESS,
-        /** Before the deletion, unless it happens during the deletion guard's own comparison. */
+        /** Before the deletion, as a precaution. It does not repeat the deletion guard's own comparison. */
         ONCE,
         BEFORE_DELETION,
         BEFORE_CLIENTS
     }
 
     static PossibleLoss ofDatacenter(Cause cause, String datacenter, Instant at) {
-        return new PossibleLoss(cause, datacenter, "", at, 0, false);
+        return ofNode(cause, datacenter, "", at);
+    }
+
+    static PossibleLoss ofNode(Cause cause, String datacenter, String hostId, Instant at) {
+        return new PossibleLoss(cause, datacenter, hostId, at, 1, false, Optional.empty());
+    }
+
+    /** Returns how many replicas of one range the outage can have included. Cassandra repeats a rack only if it has too few. */
+    int countFailedReplicas(int replicas) {
+        return Math.min(
+                nodes,
+                inOneOfRacks.map(racks -> Math.max(1, replicas - racks + 1)).orElse(nodes));
     }
 
     public boolean affectsWholeRing() {
@@ -67,10 +89,10 @@ public record PossibleLoss(Cause cause, String datacenter, String hostId, Instan
         return cause == Cause.DROPPED_HINTS || cause == Cause.UNCOUNTED_HINTS || cause == Cause.HINT_SETTINGS;
     }
 
-    /** Holds the rules by which an event is harmless for a destination with this replication factor, or can wait. */
-    Urgency judge(WriteFlow flow, int replicas) {
+    /** Holds the rules by which an event is harmless for a destination with these replication factors, or can wait. */
+    Urgency judge(WriteFlow flow, Set<Integer> replicas) {
         if (datacenter.equals(flow.destination())) {
-            return judgeInDestination(nodes > replicas / 2);
+            return judgeInDestination(replicas.stream().anyMatch(factor -> countFailedReplicas(factor) > factor / 2));
         }
         if (datacenter.equals(flow.origin())) {
             return judgeInOrigin();
@@ -84,7 +106,8 @@ public record PossibleLoss(Cause cause, String datacenter, String hostId, Instan
             // A quorum of the destination has each write for which its own nodes hold hints.
             case RESTART, LOST_COUNTERS, VANISHED_HINTS -> Urgency.HARMLESS;
             // Unsynced commit logs hide a write only if a quorum of its replicas loses them together.
-            case JOINT_OUTAGE -> includesQuorum ? Urgency.BEFORE_CLIENTS : Urgency.HARMLESS;
+            case JOINT_OUTAGE, UNWATCHED_OUTAGE -> includesQuorum ? Urgency.BEFORE_CLIENTS : Urgency.HARMLESS;
+            // The watch would have seen a power failure, so this is a rolling restart.
             case UNSEEN_OUTAGE -> includesQuorum ? Urgency.ONCE : Urgency.HARMLESS;
             case UNKNOWN_STORAGE, LOST_STORAGE -> Urgency.ONCE;
             case UNCOUNTED_HINTS -> Urgency.BEFORE_DELETION;
@@ -95,7 +118,7 @@ public record PossibleLoss(Cause cause, String datacenter, String hostId, Instan
     private Urgency judgeInOrigin() {
         return switch (cause) {
             // These come with a restart or a lost storage, which covers the whole ring.
-            case JOINT_OUTAGE, UNSEEN_OUTAGE, UNKNOWN_STORAGE, FEWER_NODES -> Urgency.HARMLESS;
+            case JOINT_OUTAGE, UNWATCHED_OUTAGE, UNSEEN_OUTAGE, UNKNOWN_STORAGE, FEWER_NODES -> Urgency.HARMLESS;
             case RESTART -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_DELETION;
             case LOST_STORAGE, NEW_STORAGE -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_CLIENTS;
             // A datacenter looks idle after all its counters were reset, whatever it has coordinated.
@@ -106,7 +129,7 @@ public record PossibleLoss(Cause cause, String datacenter, String hostId, Instan
     }
 
     boolean isRepeatedBy(PossibleLoss later) {
-        return later.equals(new PossibleLoss(cause, datacenter, hostId, later.at, nodes, wasIdle));
+        return later.equals(new PossibleLoss(cause, datacenter, hostId, later.at, nodes, wasIdle, inOneOfRacks));
     }
 
     /** Returns a sentence without its full stop. The list must not be empty. */

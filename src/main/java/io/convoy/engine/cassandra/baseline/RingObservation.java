@@ -26,22 +26,40 @@ record RingObservation(Instant at, Map<String, ObservedNode> nodes, Map<String, 
      * @param answeredAt the time of that answer
      * @param restartSeenAt the reading that first showed its present process after a restart
      * @param silentNodes the most nodes of its datacenter that were silent at one reading since that answer
+     * @param silentAcrossRacks whether any of those was in another rack
      */
     record ObservedNode(
             String datacenter,
             Optional<NodeCounters> counters,
             Instant answeredAt,
             Instant restartSeenAt,
-            int silentNodes) {
+            int silentNodes,
+            Optional<String> rack,
+            Optional<Boolean> silentAcrossRacks) {
 
         private ObservedNode withAnswer(NodeCounters answer, Instant now) {
             boolean hasRestarted =
                     counters.filter(known -> !known.isSameProcess(answer)).isPresent();
-            return new ObservedNode(datacenter, Optional.of(answer), now, hasRestarted ? now : restartSeenAt, 0);
+            return new ObservedNode(
+                    datacenter,
+                    Optional.of(answer),
+                    now,
+                    hasRestarted ? now : restartSeenAt,
+                    0,
+                    rack,
+                    Optional.empty());
         }
 
-        private ObservedNode withSilence(int nodes) {
-            return new ObservedNode(datacenter, counters, answeredAt, restartSeenAt, Math.max(silentNodes, nodes));
+        private ObservedNode withSilence(List<Peer> silent) {
+            boolean hasOtherRacks = silent.stream().anyMatch(peer -> !rack.equals(Optional.of(peer.rack())));
+            return new ObservedNode(
+                    datacenter,
+                    counters,
+                    answeredAt,
+                    restartSeenAt,
+                    Math.max(silentNodes, silent.size()),
+                    rack,
+                    hasOtherRacks ? Optional.of(true) : silentAcrossRacks);
         }
 
         private boolean hasWrittenBefore(NodeCounters answer) {
@@ -61,12 +79,21 @@ record RingObservation(Instant at, Map<String, ObservedNode> nodes, Map<String, 
         for (Peer peer : ring.peers()) {
             ObservedNode known = nodes.getOrDefault(
                     peer.hostId(),
-                    new ObservedNode(peer.datacenter(), Optional.empty(), Instant.EPOCH, Instant.EPOCH, 0));
+                    new ObservedNode(
+                            peer.datacenter(),
+                            Optional.empty(),
+                            Instant.EPOCH,
+                            Instant.EPOCH,
+                            0,
+                            Optional.of(peer.rack()),
+                            Optional.empty()));
             NodeCounters answer = reading.countersByHostId().get(peer.hostId());
             if (answer == null) {
-                members.put(peer.hostId(), known.withSilence((int) ring.peersIn(peer.datacenter()).stream()
-                        .filter(other -> !reading.hasNode(other.hostId()))
-                        .count()));
+                members.put(
+                        peer.hostId(),
+                        known.withSilence(ring.peersIn(peer.datacenter()).stream()
+                                .filter(other -> !reading.hasNode(other.hostId()))
+                                .toList()));
             } else {
                 members.put(peer.hostId(), known.withAnswer(answer, now));
                 if (known.hasWrittenBefore(answer)) {

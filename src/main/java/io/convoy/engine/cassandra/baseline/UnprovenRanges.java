@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class UnprovenRanges {
      * @param since the time of the first reading
      * @param losses the latest of each kind for each node
      * @param provenAt the start of the last sufficient comparison, by {@link #keyOf flow and keyspace}
-     * @param excusedAt the end of the deletion guard's last comparison, by flow and keyspace
+     * @param excusedAt the start of the deletion guard's first finished comparison, by flow and keyspace
      * @param copiedFrom the start of the copy, by new datacenter
      * @param passTime the estimate for comparing all data, without sampling
      */
@@ -105,7 +105,10 @@ public final class UnprovenRanges {
                                 Map.of(),
                                 Optional.empty())));
         RingObservation next = ranges.ring.with(reading, members);
-        LossDetector.listLosses(ranges.ring, next).forEach(ranges::add);
+        Instant gapEnd = notes.find(OutageWatch.KEY)
+                .map(watch -> watch.findEndOfLastGap(reading.at()))
+                .orElse(Instant.EPOCH);
+        LossDetector.listLosses(ranges.ring, next, ranges.since, gapEnd).forEach(ranges::add);
         // A datacenter leaves the ring only after its own guards have seen its hints delivered.
         ranges.losses.removeIf(loss -> members.peersIn(loss.datacenter()).isEmpty());
         ranges.ring = next;
@@ -121,6 +124,9 @@ public final class UnprovenRanges {
                 baselines
                         .findOldestBaseline(cluster, step.datacenter(), Set.of(keyspace))
                         .ifPresent(baseline -> {
+                            EarlierLosses.listSince(baseline, ring, notes, since).stream()
+                                    .filter(loss -> !losses.contains(loss))
+                                    .forEach(losses::add);
                             Instant time = ring.isUnchangedSince(baseline) ? ring.at() : Instant.EPOCH;
                             Stream.of(flow, flow.reverse())
                                     .forEach(each -> stamp(keyOf(each, keyspace), time, Purpose.values()));
@@ -142,7 +148,7 @@ public final class UnprovenRanges {
     }
 
     /** Records the start of a datacenter's first copy, which makes up for all earlier losses. */
-    void recordCopyStart(String datacenter) {
+    public void recordCopyStart(String datacenter) {
         copiedFrom.putIfAbsent(datacenter, ring.at());
         save();
     }
@@ -165,8 +171,8 @@ public final class UnprovenRanges {
     }
 
     /** Records that the deletion guard's comparison has ended. */
-    public void recordFinalPass(WriteFlow flow, String keyspace) {
-        excusedAt.put(keyOf(flow, keyspace), ring.at());
+    public void recordFinalPass(WriteFlow flow, String keyspace, Instant start) {
+        excusedAt.putIfAbsent(keyOf(flow, keyspace), start);
         save();
     }
 
@@ -196,12 +202,16 @@ public final class UnprovenRanges {
                 .orElse(ring.at());
     }
 
-    /** Returns what is unproven in keyspaces that have at least this many replicas in the destination. */
-    public OpenLosses findLosses(WriteFlow flow, List<String> keyspaces, int replicas, Purpose purpose) {
-        return findLossesAfter(findProvenAt(flow, keyspaces, purpose), flow, replicas);
+    /** Returns what is unproven in keyspaces with these replication factors in the destination. */
+    public OpenLosses findLosses(WriteFlow flow, List<String> keyspaces, Set<Integer> replicas, Purpose purpose) {
+        Set<PossibleLoss> excused = new HashSet<>(losses);
+        keyspaces.forEach(keyspace ->
+                excused.retainAll(findExcused(flow, keyspace, replicas).losses()));
+        return findLossesAfter(findProvenAt(flow, keyspaces, purpose), flow, replicas)
+                .filter(loss -> !excused.contains(loss));
     }
 
-    public OpenLosses findLossesAfter(Instant time, WriteFlow flow, int replicas) {
+    public OpenLosses findLossesAfter(Instant time, WriteFlow flow, Set<Integer> replicas) {
         List<PossibleLoss> open = losses.stream()
                 .filter(loss -> loss.at().isAfter(time) && loss.judge(flow, replicas) != Urgency.HARMLESS)
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -211,11 +221,10 @@ public final class UnprovenRanges {
         return new OpenLosses(flow, replicas, open);
     }
 
-    /** Returns whether a loss during the deletion guard's long comparison does not call for yet another one. */
-    public boolean isExcused(PossibleLoss loss, WriteFlow flow, String keyspace, int replicas) {
-        return !isSmallCluster()
-                && loss.judge(flow, replicas) == Urgency.ONCE
-                && !loss.at().isAfter(excusedAt.getOrDefault(keyOf(flow, keyspace), Instant.MIN));
+    /** Returns the events since the start of the deletion guard's long comparison that do not call for yet another one. */
+    public OpenLosses findExcused(WriteFlow flow, String keyspace, Set<Integer> replicas) {
+        return findLossesAfter(excusedAt.getOrDefault(keyOf(flow, keyspace), Instant.MAX), flow, replicas)
+                .filter(loss -> !isSmallCluster() && loss.judge(flow, replicas) == Urgency.ONCE);
     }
 
     /** Returns whether no reading after the time has shown a client's write through the datacenter. */
@@ -231,24 +240,19 @@ public final class UnprovenRanges {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * Returns whether at least this many nodes may have been down together after the time, while their clients wrote. The
-     * start of a lost node's outage is unknown, so it counts as overlapping with that of any other node.
-     */
-    public boolean hasJointOutageAfter(Instant time, String datacenter, int nodes) {
-        List<PossibleLoss> events = losses.stream()
-                .filter(loss -> loss.datacenter().equals(datacenter) && !loss.wasIdle())
-                .toList();
-        long failedNodes = events.stream()
-                .filter(loss -> EnumSet.of(Cause.LOST_STORAGE, Cause.JOINT_OUTAGE, Cause.UNSEEN_OUTAGE)
-                        .contains(loss.cause()))
-                .map(PossibleLoss::hostId)
-                .distinct()
-                .count();
-        return events.stream()
-                .filter(loss -> loss.at().isAfter(time))
-                .anyMatch(loss -> (loss.cause() == Cause.JOINT_OUTAGE && loss.nodes() >= nodes)
-                        || (loss.cause() == Cause.LOST_STORAGE && failedNodes >= nodes));
+    /** Returns the old nodes' failures that may have left an acknowledged write of the keyspace on a single replica. */
+    public JointFailures findJointFailures(WriteFlow flow, String keyspace, int replicas) {
+        return new JointFailures(
+                losses.stream()
+                        .filter(loss -> loss.datacenter().equals(flow.origin()))
+                        .toList(),
+                findProvenAt(flow, List.of(keyspace), Purpose.DELETION),
+                replicas,
+                isSmallCluster());
+    }
+
+    public Optional<Instant> findCopyStart(String datacenter) {
+        return Optional.ofNullable(copiedFrom.get(datacenter));
     }
 
     /** Counts the nodes whose data may have been lost while the record was kept. */

@@ -2,9 +2,12 @@ package io.convoy.engine.cassandra.baseline;
 
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
+import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.UnreachableClusterException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
+import io.convoy.engine.cassandra.ring.GossipView;
+import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -18,6 +21,7 @@ import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +36,8 @@ final class UnprovenRangesWatcher implements RunWatcher {
 
     /** The interval is shorter than the rolling restart of a large datacenter. */
     private static final Duration INTERVAL = Duration.ofMinutes(30);
+
+    private static final int MAX_WITNESSES = 3;
 
     private static final NoteKey<LastReading> NOTE = new NoteKey<>("hint-reading", LastReading.class);
 
@@ -71,31 +77,61 @@ final class UnprovenRangesWatcher implements RunWatcher {
                         last -> context.now().isBefore(last.at().plus(INTERVAL))
                                 && last.datacenters().orElse(Set.of()).containsAll(datacenters))
                 .isPresent();
+        OutageWatch watch = context.notes().find(OutageWatch.KEY).orElseGet(() -> OutageWatch.startAt(context.now()));
+        if (isRecent && !watch.isDue(context.now())) {
+            return;
+        }
+        context.notes().put(OutageWatch.KEY, watch.withAttempt(context.now()));
         if (!isRecent) {
             context.notes().put(NOTE, new LastReading(context.now(), previous.flatMap(LastReading::datacenters)));
-            readCounters(
-                    datacenters,
-                    ahead.stream()
-                            .anyMatch(step -> step instanceof VerifyDatacenter comparison
-                                    && comparison.standstill().orElse(false)),
-                    context);
         }
-    }
-
-    private void readCounters(Set<String> datacenters, boolean hasTransactions, StepContext context) {
         try {
             ClusterConnections nodes = connections.forCluster(context.cluster());
-            Ring ring = Ring.readConfirmed(nodes, nodes.connectToAnyNode());
-            HintLossSnapshot current =
-                    NodeHintCounts.takeSnapshot(nodes, ring.addresses(), context.now(), connections.executor());
-            datacenters.forEach(UnprovenRanges.observe(context.notes(), current, ring)::recordCopyStart);
-            context.notes().put(NOTE, new LastReading(context.now(), Optional.of(datacenters)));
-            if (hasTransactions) {
-                SeenTransactions.update(context.notes(), nodes, current.listAddresses(), connections.executor());
+            CqlNode contact = nodes.connectToAnyNode();
+            Ring ring = Ring.readConfirmed(nodes, contact);
+            Optional<Set<String>> down = readDownNodes(nodes, ring, contact);
+            if (!isRecent || down.filter(watch::isJointOutageChangedBy).isPresent()) {
+                readCounters(nodes, ring, datacenters, hasDowntime(ahead), context);
             }
+            down.ifPresent(view -> context.notes().put(OutageWatch.KEY, watch.withView(view, context.now())));
         } catch (UnreachableException | UnreachableClusterException | NodeRefusedException e) {
             // The counters are cumulative, so the next reading covers this interval or reports a gap.
             LOG.debugf(e, "The hint counters of run %s could not be read", context.run());
+        }
+    }
+
+    private static boolean hasDowntime(List<Step> steps) {
+        return steps.stream()
+                .anyMatch(step -> step instanceof VerifyDatacenter comparison
+                        && comparison.standstill().orElse(false));
+    }
+
+    /** Asks the node that has just answered first, because each silent one costs a timeout. */
+    private static Optional<Set<String>> readDownNodes(ClusterConnections nodes, Ring ring, CqlNode contact) {
+        List<String> witnesses = ring.peers().stream()
+                .sorted(Comparator.comparing(peer -> !peer.cqlEndpoint().equals(contact.endpoint())))
+                .limit(MAX_WITNESSES)
+                .map(Peer::address)
+                .toList();
+        return Optional.of(GossipView.readFromFirstReachable(witnesses, nodes))
+                .filter(GossipView::isKnown)
+                .map(view -> ring.addresses().stream()
+                        .filter(address -> !view.liveNodes().contains(address))
+                        .collect(Collectors.toSet()));
+    }
+
+    private void readCounters(
+            ClusterConnections nodes,
+            Ring ring,
+            Set<String> datacenters,
+            boolean hasTransactions,
+            StepContext context) {
+        HintLossSnapshot current =
+                NodeHintCounts.takeSnapshot(nodes, ring.addresses(), context.now(), connections.executor());
+        datacenters.forEach(UnprovenRanges.observe(context.notes(), current, ring)::recordCopyStart);
+        context.notes().put(NOTE, new LastReading(context.now(), Optional.of(datacenters)));
+        if (hasTransactions) {
+            SeenTransactions.update(context.notes(), nodes, current.listAddresses(), connections.executor());
         }
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,9 +34,7 @@ import java.util.stream.Stream;
  *   <li>If the {@link UnprovenRanges} have ranges that are due, the proof compares the datacenters again.
  * </ol>
  *
- * <p>A large cluster is not compared whole again for an event during that comparison, because it might never get
- * through one without. {@link ReplicaComparisonGuard} still notices the event. The proof does not apply
- * to the start of stopped clients, which follows a comparison without writes, or to a rollback.
+ * <p>The proof does not apply to the start of stopped clients, which follows a comparison without writes, or to a rollback.
  */
 @Singleton
 final class MissedWritesProof implements ClientGateProof {
@@ -55,14 +54,15 @@ final class MissedWritesProof implements ClientGateProof {
      * The state of the proof at one gate.
      *
      * @param reference the counters at the last poll
-     * @param coveredUpTo the end of the proof's last comparison
+     * @param coveredUpTo is written only by 0.3.0, which ignored the events during the proof's comparison
      * @param recheck the comparison that is in progress
      */
     record Watch(
-            HintLossSnapshot reference,
-            HintBacklog backlog,
-            Optional<Recheck> recheck,
-            Optional<Instant> coveredUpTo) {}
+            HintLossSnapshot reference, HintBacklog backlog, Optional<Recheck> recheck, Optional<Instant> coveredUpTo) {
+        Watch(HintLossSnapshot reference, HintBacklog backlog, Optional<Recheck> recheck) {
+            this(reference, backlog, recheck, Optional.empty());
+        }
+    }
 
     /** A comparison that the proof has started, with the reason for it. */
     record Recheck(List<String> keyspaces, boolean isFull, String reason) {}
@@ -101,8 +101,7 @@ final class MissedWritesProof implements ClientGateProof {
             return comparing;
         }
         // The end of a comparison is stored first, so that a failed read below does not repeat it.
-        stored = stored.map(watch ->
-                save(new Watch(watch.reference(), watch.backlog(), Optional.empty(), watch.coveredUpTo()), context));
+        stored = stored.map(watch -> save(new Watch(watch.reference(), watch.backlog(), Optional.empty()), context));
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
         List<String> downNodes = clusterAccess.listDownNodes(context.cluster(), layout.ring()).stream()
                 .map(Peer::address)
@@ -117,7 +116,7 @@ final class MissedWritesProof implements ClientGateProof {
                             + String.join(", ", downNodes) + ", or use 'nodetool removenode'",
                     ClientCutover.POLL_INTERVAL));
         }
-        return checkCounters(stored, recheck.isPresent(), layout, cutover, context);
+        return checkCounters(stored, layout, cutover, context);
     }
 
     /** Once the nodes are back, their start times no longer tell a joint outage from a rolling restart. */
@@ -147,7 +146,6 @@ final class MissedWritesProof implements ClientGateProof {
 
     private Optional<Outcome> checkCounters(
             Optional<Watch> stored,
-            boolean wasJustCompared,
             GuardClusterAccess.ReplicaLayout layout,
             ClientCutover cutover,
             StepContext context) {
@@ -181,14 +179,12 @@ final class MissedWritesProof implements ClientGateProof {
         UnprovenRanges unproven = UnprovenRanges.observe(context.notes(), current, ring)
                 .adoptBaselines(
                         cutover.comparison(), baselines, context.cluster().name());
-        Instant coveredUpTo = wasJustCompared
-                ? unproven.observedAt()
-                : known.get().coveredUpTo().orElse(Instant.EPOCH);
+
         HintBacklog backlog = known.get()
                 .backlog()
                 .plusSettled(current.countDeliveriesResetSince(reference, cutover.destination()))
                 .update(reading);
-        save(new Watch(current, backlog, Optional.empty(), Optional.of(coveredUpTo)), context);
+        save(new Watch(current, backlog, Optional.empty()), context);
         if (!backlog.isDelivered(context.now())) {
             Duration wait = backlog.measureWait(context.now());
             if (reading.isPending() || wait.compareTo(VANISHED_AFTER) < 0) {
@@ -197,10 +193,7 @@ final class MissedWritesProof implements ClientGateProof {
             unproven.recordVanishedHints(cutover.origin());
             return startRecheck("Hints were written and never delivered", true, current, reading, cutover, context);
         }
-        OpenLosses due = findDueLosses(unproven, layout, cutover)
-                .filter(loss -> unproven.isSmallCluster()
-                        || loss.needsRepair()
-                        || loss.at().isAfter(coveredUpTo));
+        OpenLosses due = findDueLosses(unproven, layout, cutover);
         return due.isEmpty()
                 ? Optional.empty()
                 : startRecheck(
@@ -216,7 +209,6 @@ final class MissedWritesProof implements ClientGateProof {
                 .map(baseline -> new Watch(
                         baseline,
                         HintBacklog.startingWith(countUndelivered(baseline, cutover), context.now()),
-                        Optional.empty(),
                         Optional.empty()));
     }
 
@@ -247,15 +239,14 @@ final class MissedWritesProof implements ClientGateProof {
     private static OpenLosses findDueLosses(
             UnprovenRanges unproven, GuardClusterAccess.ReplicaLayout layout, ClientCutover cutover) {
         List<String> keyspaces = cutover.comparison().keyspaces();
-        int fewestReplicas = keyspaces.stream()
+        Set<Integer> replicas = keyspaces.stream()
                 .filter(layout.keyspaces()::containsKey)
-                .mapToInt(keyspace -> layout.countReplicas(keyspace, cutover.destination()))
-                .min()
-                .orElse(1);
+                .map(keyspace -> layout.countReplicas(keyspace, cutover.destination()))
+                .collect(Collectors.toSet());
         return unproven.findLosses(
                         new WriteFlow(cutover.origin(), cutover.destination()),
                         keyspaces,
-                        fewestReplicas,
+                        replicas,
                         UnprovenRanges.Purpose.CLIENTS)
                 .selectDueForClients(unproven.isSmallCluster());
     }
@@ -288,8 +279,7 @@ final class MissedWritesProof implements ClientGateProof {
                 new Watch(
                         current,
                         HintBacklog.startingWith(reading.undelivered(), context.now()),
-                        Optional.of(new Recheck(keyspaces, isFull, reason)),
-                        Optional.empty()),
+                        Optional.of(new Recheck(keyspaces, isFull, reason))),
                 context);
         return Optional.of(Outcome.waiting(reason + ", so the datacenters are compared", Duration.ZERO));
     }

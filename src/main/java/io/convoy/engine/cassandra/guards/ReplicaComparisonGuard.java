@@ -5,7 +5,6 @@ import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
-import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.UnreachableException;
@@ -29,7 +28,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,7 +84,6 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             return baseline.isEmpty()
                     || hasMissingHints
                     || due.affectWholeRing()
-                    || !excused.isEmpty()
                     || !due.selectDueForClients(unproven.isSmallCluster()).equals(due);
         }
 
@@ -225,7 +222,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             StepContext context) {
         WriteFlow flow = removal.flow();
         String keyspace = removal.keyspace();
-        int replicas = layout.countReplicas(keyspace, removal.remainingDatacenter());
+        Set<Integer> replicas = Set.of(layout.countReplicas(keyspace, removal.remainingDatacenter()));
         Optional<HintLossSnapshot> baseline = findBaseline(removal, downNodes, context);
         HintLossSnapshot reading = readCurrentSnapshot(removal, layout.ring(), downNodes, context);
         HintLossSnapshot current = withoutNodes(reading, downNodes);
@@ -238,7 +235,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                 && running.filter(pass -> !baseline.get().at().isBefore(pass.startedAt()))
                         .isPresent();
         if (hasPassEnded) {
-            unproven.recordFinalPass(flow, keyspace);
+            unproven.recordFinalPass(flow, keyspace, running.orElseThrow().startedAt());
             context.notes().remove(passKey(removal, context));
         }
         boolean hasNoWrites = baseline.filter(earlier -> flow.hasNoWrites(earlier, current, keyspace)
@@ -249,12 +246,12 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                 .filter(loss ->
                         downNodes.stream().noneMatch(node -> node.hostId().equals(loss.hostId())))
                 .filter(loss -> !(hasPassEnded && hasNoWrites && loss.affectsOnlyNewWrites()));
-        Predicate<PossibleLoss> isExcused = loss -> unproven.isExcused(loss, flow, keyspace, replicas);
+
         return new Findings(
                 unproven,
                 baseline,
-                losses.filter(isExcused.negate()),
-                losses.filter(isExcused),
+                losses,
+                unproven.findExcused(flow, keyspace, replicas),
                 baseline.filter(earlier -> hasMissingHints(removal, earlier, current, downNodes))
                         .isPresent(),
                 hasNoWrites);

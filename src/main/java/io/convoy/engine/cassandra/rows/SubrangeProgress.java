@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.rows;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -221,6 +223,14 @@ public record SubrangeProgress(
     public Stream<Long> listTokensWhereRightMayLead() {
         return suspects.values().stream()
                 .filter(row -> row.versions().filter(ValueVersions::isLeftAhead).isEmpty())
+                .map(SuspectRow::token);
+    }
+
+    /** Lists the tokens of the differing values that are known to have been written before the time. */
+    public Stream<Long> listTokensWrittenBefore(Instant time) {
+        long micros = TimeUnit.MILLISECONDS.toMicros(time.toEpochMilli());
+        return suspects.values().stream()
+                .filter(row -> row.newest() != DataColumn.NEVER_WRITTEN && row.newest() < micros)
                 .map(SuspectRow::token);
     }
 

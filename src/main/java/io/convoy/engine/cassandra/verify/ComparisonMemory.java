@@ -92,20 +92,8 @@ public record ComparisonMemory(
     }
 
     /** Returns whether the last poll is so old that a node may since have been down for the whole hint window. */
-    boolean isLongInterrupted(Instant now) {
+    private boolean isLongInterrupted(Instant now) {
         return Duration.between(lastPolledAt, now).compareTo(HINT_WINDOW) >= 0;
-    }
-
-    /**
-     * Returns the down nodes whose outage reached the length of the hint window between the last poll and now. They
-     * have missed writes for which no hints are kept.
-     */
-    Set<String> findNodesPastHintWindow(Instant now) {
-        return downSince.entrySet().stream()
-                .filter(node -> Duration.between(node.getValue(), now).compareTo(HINT_WINDOW) >= 0)
-                .filter(node -> Duration.between(node.getValue(), lastPolledAt).compareTo(HINT_WINDOW) < 0)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
     }
 
     /**

@@ -113,7 +113,7 @@ record ComparisonScopes(
         return scope.afterLosses(
                 covered,
                 isPassShort(unproven) && !covered.isEmpty(),
-                ReplicaRepair.plan(step, unrepaired, undersized, unproven, snapshot));
+                ReplicaRepair.plan(step, unrepaired, covered.affectWholeRing(), undersized, unproven, snapshot));
     }
 
     private Optional<ComparisonScope> findExactScope(
@@ -185,26 +185,13 @@ record ComparisonScopes(
     }
 
     private OpenLosses findLosses(UnprovenRanges unproven, Purpose purpose) {
-        return unproven.findLosses(flow(), step.keyspaces(), countFewestReplicas(), purpose);
+        return unproven.findLosses(flow(), step.keyspaces(), listReplicationFactors(), purpose);
     }
 
-    private int countFewestReplicas() {
+    private Set<Integer> listReplicationFactors() {
         return listKeyspaces()
-                .mapToInt(keyspace -> keyspace.replication().replicasIn(flow().destination()))
-                .min()
-                .orElse(1);
-    }
-
-    /** Returns the addresses of the nodes that are known to have missed writes after the time. */
-    List<String> findLossesAfter(Instant time) {
-        Set<String> hostIds = UnprovenRanges.observe(context.notes(), readCounters(), snapshot.ring())
-                .findLossesAfter(time, flow(), countFewestReplicas())
-                .filter(PossibleLoss::needsRepair)
-                .listNodes();
-        return snapshot.ring().peers().stream()
-                .filter(peer -> hostIds.contains(peer.hostId()))
-                .map(Peer::address)
-                .toList();
+                .map(keyspace -> keyspace.replication().replicasIn(flow().destination()))
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -1,10 +1,14 @@
 package io.convoy.engine.cassandra.verify;
 
+import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.PossibleLoss;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +22,9 @@ import java.util.TreeSet;
 record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes scopes, StepContext context) {
 
     static final NoteKey<ComparedKeyspaces> KEY = new NoteKey<>("compared-keyspaces", ComparedKeyspaces.class);
+
+    /** How far the timestamps of clients may lag behind Convoy's clock. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
     record ComparedKeyspaces(Set<String> names) {}
 
@@ -49,8 +56,8 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
      * <p>Once its tombstone is purged, a missed deletion looks like a write that the other datacenter has missed. With
      * short-lived tombstones, only the loss of an old node therefore counts: the new side may have a row's last copies.
      */
-    boolean canRepairMissedRows(String keyspace, boolean keepsTombstones) {
-        return scopes.readOpenLosses().losses().stream()
+    boolean canRepairMissedRows(String keyspace, boolean keepsTombstones, OpenLosses open) {
+        return open.losses().stream()
                         .anyMatch(loss -> keepsTombstones
                                 || (loss.cause() == PossibleLoss.Cause.LOST_STORAGE
                                         && loss.datacenter().equals(step.source())))
@@ -58,6 +65,24 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
                 && PartSelection.of(step, Optional.of(scope), keyspace)
                         .percent()
                         .isEmpty();
+    }
+
+    /** Returns the time before which a write had to arrive by the copy, so that no lost hint explains its absence. */
+    Instant findStartOfLiveWrites() {
+        return UnprovenRanges.find(context.notes())
+                .flatMap(ranges -> ranges.findCopyStart(step.datacenter()))
+                .map(start -> start.minus(CLOCK_TOLERANCE))
+                .orElse(Instant.EPOCH);
+    }
+
+    /** Returns whether an event may have destroyed what was copied to or from these host ids. */
+    boolean mayHaveLostCopiedRows(Set<String> replicas, OpenLosses open) {
+        return open.losses().stream().anyMatch(loss -> switch (loss.cause()) {
+            case NEW_STORAGE, UNKNOWN_STORAGE -> replicas.contains(loss.hostId());
+            case LOST_STORAGE -> loss.datacenter().equals(step.source());
+            case FEWER_NODES, UNRECORDED -> true;
+            default -> false;
+        });
     }
 
     void recordPassedComparison() {

@@ -115,7 +115,6 @@ final class DatacenterComparison {
         if (!downNodes.containsAll(memory.downSince().keySet())) {
             openParts.replaceAll((part, progress) -> progress.withoutFailures());
         }
-        memory.findNodesPastHintWindow(now).forEach(this::reopenRangesOf);
     }
 
     /** Returns the state to store for the next poll. */
@@ -178,18 +177,6 @@ final class DatacenterComparison {
         return List.of(step.source(), step.datacenter());
     }
 
-    /**
-     * Schedules the preview repairs that involved this node again, because it has been down for longer than the hint
-     * window and has missed writes.
-     */
-    void reopenRangesOf(String node) {
-        for (TreeComparison comparison : treeComparisons) {
-            RepairLedger ledger = comparison.createLedger(trees);
-            ledger.reopenCommandsOf(node);
-            trees.put(comparison.key(), ledger.toMemory());
-        }
-    }
-
     /** Opens the parts of further tables that are compared without Merkle trees. */
     private void openScans() {
 
@@ -213,9 +200,9 @@ final class DatacenterComparison {
     }
 
     /** Advances the repair of whole replicas, with at most this many commands at once. */
-    void repairReplicas(int maxCommands, StreamGate streams) {
+    void repairReplicas(int maxCommands, StreamGate streams, Predicate<String> isWaived) {
         scope.repair()
-                .flatMap(repair -> repair.advance(step, snapshot, trees, maxCommands, streams, executor))
+                .flatMap(repair -> repair.advance(step, snapshot, trees, maxCommands, streams, isWaived, executor))
                 .ifPresent(failures::add);
     }
 

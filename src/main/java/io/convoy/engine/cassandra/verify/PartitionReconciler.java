@@ -1,10 +1,12 @@
 package io.convoy.engine.cassandra.verify;
 
 import io.convoy.common.base.Digest;
+import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.TokenRange;
+import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.engine.cassandra.verify.Reconciliation.Cause;
@@ -12,6 +14,7 @@ import io.convoy.engine.cassandra.verify.Reconciliation.Stage;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -82,13 +85,20 @@ record PartitionReconciler(
 
     private Reconciliation selectRows(TablePart first, Map<TablePart, SubrangeProgress> parts, CopyTrust trust) {
         Set<Long> tokens = collectTokens(first, parts);
+        OpenLosses open = trust.scopes().readOpenLosses();
         Set<Long> across = new HashSet<>(
-                trust.canRepairMissedRows(first.keyspace(), keepsTombstones(first.keyspace(), first.table()))
+                trust.canRepairMissedRows(first.keyspace(), keepsTombstones(first.keyspace(), first.table()), open)
                         ? tokens
                         : Set.of());
         if (!trust.hasPassedComparison(first.keyspace())) {
             listOfSameTable(first, parts)
                     .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
+                    .forEach(across::remove);
+            Instant liveFrom = trust.findStartOfLiveWrites();
+            listOfSameTable(first, parts)
+                    .flatMap(progress -> progress.listTokensWrittenBefore(liveFrom))
+                    .filter(token -> across.contains(token)
+                            && !trust.mayHaveLostCopiedRows(listHostIds(first.keyspace(), token), open))
                     .forEach(across::remove);
         }
         listOfSameTable(first, parts)
@@ -96,6 +106,16 @@ record PartitionReconciler(
                 .filter(tokens::contains)
                 .forEach(across::add);
         return Reconciliation.start(first, Cause.ROWS, tokens, across);
+    }
+
+    private Set<String> listHostIds(String keyspace, long token) {
+        NavigableMap<Long, List<String>> replicas = snapshot.readReplicasByEndToken(
+                snapshot.findKeyspace(keyspace).orElseThrow(),
+                snapshot.selectLiveNode(snapshot.addressesIn(List.of(step.datacenter()))));
+        return ReadCoordinatorSelector.findReplicas(replicas, token).stream()
+                .flatMap(address -> snapshot.ring().findPeer(address).stream())
+                .map(Peer::hostId)
+                .collect(Collectors.toSet());
     }
 
     private boolean keepsTombstones(String keyspace, String name) {

@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.verify;
 
 import io.convoy.common.base.Plurals;
+import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
@@ -9,13 +10,15 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
-import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,56 +27,65 @@ import java.util.stream.Stream;
  *
  * @param hostIds the nodes whose ranges are repaired
  * @param keyspacesWithSource the keyspaces whose old replicas take part, because the last copy of a write may be on one of them
+ * @param shortLivedTables the tables whose tombstones may have been purged on the replicas that got them
  */
-record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource) {
+record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optional<List<String>> shortLivedTables) {
 
     private static final String KEY_SUFFIX = "/repair";
+    private static final int MAX_NAMED_TABLES = 10;
 
     /** Returns the repair that the losses and {@link ReplicaSizes} call for. A rollback has none, because its destination is not Convoy's copy. */
     static Optional<ReplicaRepair> plan(
             VerifyDatacenter step,
             OpenLosses losses,
+            boolean coversWholeRing,
             Set<String> undersizedNodes,
             UnprovenRanges unproven,
             RepairClusterSnapshot snapshot) {
         List<Keyspace> keyspaces = step.keyspaces().stream()
                 .flatMap(name -> snapshot.findKeyspace(name).stream())
                 .toList();
-        boolean mayHaveSingleCopies = losses.affectWholeRing()
-                && keyspaces.stream()
-                        .anyMatch(keyspace -> haveReplicasFailedTogether(keyspace, losses.flow(), unproven));
+        Set<String> failedSources =
+                coversWholeRing ? findFailedSources(keyspaces, losses.flow(), unproven, snapshot) : Set.of();
         Set<String> hostIds = snapshot.ring().peersIn(step.datacenter()).stream()
                 .map(Peer::hostId)
-                .filter(hostId -> mayHaveSingleCopies
-                        || undersizedNodes.contains(hostId)
+                .filter(hostId -> undersizedNodes.contains(hostId)
                         || losses.losses().stream()
                                 .anyMatch(loss -> loss.datacenter().equals(step.datacenter())
                                         && (loss.cause() == PossibleLoss.Cause.FEWER_NODES
                                                 || (loss.needsRepair()
                                                         && loss.hostId().equals(hostId)))))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        hostIds.addAll(failedSources);
         if (hostIds.isEmpty() || !losses.flow().destination().equals(step.datacenter())) {
             return Optional.empty();
         }
         long lostCopies = unproven.countLostStorages(step.source()) + unproven.countLostStorages(step.datacenter());
         Set<String> withSource = keyspaces.stream()
-                .filter(keyspace -> mayHaveSingleCopies
+                .filter(keyspace -> !failedSources.isEmpty()
                         || lostCopies >= (keyspace.replication().replicasIn(step.datacenter()) + 1) / 2)
                 .map(Keyspace::name)
                 .collect(Collectors.toSet());
-        return Optional.of(new ReplicaRepair(hostIds, withSource));
+        List<String> shortLived = keyspaces.stream()
+                .filter(keyspace -> !keyspace.isSystem())
+                .flatMap(keyspace -> keyspace.tables().stream()
+                        .filter(Keyspace.Table::hasShortLivedHints)
+                        .map(table -> keyspace.name() + "." + table.name()))
+                .toList();
+        return Optional.of(new ReplicaRepair(hostIds, withSource, Optional.of(shortLived)));
     }
 
-    /**
-     * Old nodes that crash together can leave an acknowledged write on one replica, which a quorum read may leave out. A
-     * large cluster is exempt, because each restart of a rack would cost a repair of all data.
-     */
-    private static boolean haveReplicasFailedTogether(Keyspace keyspace, WriteFlow flow, UnprovenRanges unproven) {
-        int replicas = keyspace.replication().replicasIn(flow.origin());
-        Instant provenAt = unproven.findProvenAt(flow, List.of(keyspace.name()), UnprovenRanges.Purpose.DELETION);
-        return unproven.isSmallCluster()
-                && replicas > 2
-                && unproven.hasJointOutageAfter(provenAt, flow.origin(), (replicas + 1) / 2);
+    /** Old nodes that crash together can leave an acknowledged write on one replica, which a quorum read may leave out. */
+    private static Set<String> findFailedSources(
+            List<Keyspace> keyspaces, WriteFlow flow, UnprovenRanges unproven, RepairClusterSnapshot snapshot) {
+        Set<String> sources = snapshot.ring().peersIn(flow.origin()).stream()
+                .map(Peer::hostId)
+                .collect(Collectors.toSet());
+        return keyspaces.stream()
+                .map(keyspace -> unproven.findJointFailures(
+                        flow, keyspace.name(), keyspace.replication().replicasIn(flow.origin())))
+                .flatMap(failures -> failures.selectNodes(sources).stream())
+                .collect(Collectors.toSet());
     }
 
     boolean isComplete(
@@ -88,6 +100,7 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource) {
             Map<String, KeyspaceRepairProgress> progress,
             int maxCommands,
             StreamGate streams,
+            Predicate<String> isWaived,
             Executor executor) {
         return findNext(step, snapshot, progress).flatMap(planner -> {
             RepairLedger ledger = snapshot.createLedger(
@@ -95,6 +108,7 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource) {
                     planner.keyspace().tables().size(),
                     () -> 1,
                     Optional.ofNullable(progress.get(keyOf(planner))));
+            leaveOutWaivedTables(planner.keyspace(), ledger, isWaived);
             new RepairCommandRunner(
                             snapshot.clusterConnections(),
                             executor,
@@ -108,6 +122,21 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource) {
             return failure.map(
                     reason -> planner.keyspace().name() + ": the repair of its new replicas failed: " + reason);
         });
+    }
+
+    /** An operator waives a table that cannot be read, and its repair would fail too. Running commands end first. */
+    private static void leaveOutWaivedTables(Keyspace keyspace, RepairLedger ledger, Predicate<String> isWaived) {
+        List<String> tables = RepairClusterSnapshot.tableNames(keyspace)
+                .filter(table -> !isWaived.test(keyspace.name() + "." + table))
+                .toList();
+        if (tables.isEmpty()) {
+            Set<Integer> running = ledger.running().keySet();
+            IntStream.range(0, ledger.commands().size())
+                    .filter(index -> !running.contains(index))
+                    .forEach(ledger::markCompleted);
+        } else if (tables.size() < keyspace.tables().size()) {
+            ledger.restrictTo(tables);
+        }
     }
 
     private Optional<LedgerPlanner> findNext(
@@ -158,11 +187,17 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource) {
     }
 
     String describe(VerifyDatacenter step) {
-        return "the ranges of " + Plurals.format(hostIds.size(), "node") + " of " + step.datacenter()
-                + " that may have lacked data"
+        return "the ranges of " + Plurals.format(hostIds.size(), "node")
+                + (keyspacesWithSource.isEmpty() ? " of " + step.datacenter() : "") + " that may have lacked data"
                 + (keyspacesWithSource.isEmpty()
                         ? ""
-                        : ", together with " + step.source() + " in "
-                                + Plurals.format(keyspacesWithSource.size(), "keyspace"));
+                        : ", in " + step.datacenter() + " together with " + step.source() + " in "
+                                + Plurals.format(keyspacesWithSource.size(), "keyspace"))
+                + shortLivedTables
+                        .filter(tables -> !tables.isEmpty())
+                        .map(tables -> ". That can bring back deleted rows of "
+                                + Texts.abbreviateList(tables, MAX_NAMED_TABLES)
+                                + ", whose gc_grace_seconds is under a day")
+                        .orElse("");
     }
 }

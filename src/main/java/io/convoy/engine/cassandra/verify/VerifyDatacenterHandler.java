@@ -74,9 +74,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 snapshot.clusterConnections().updateConcurrencyLimit(snapshot.liveNodes(), connections.executor());
         DatacenterComparison comparison =
                 new DatacenterComparison(step, snapshot, stored, context.now(), connections.executor());
-        if (stored.isLongInterrupted(context.now())) {
-            scopes.findLossesAfter(stored.lastPolledAt()).forEach(comparison::reopenRangesOf);
-        }
+
         comparison.compareTrees(concurrencyLimit);
         comparison.skipTables(table -> isWaived(context, table));
         memory.set(comparison.toMemory());
@@ -93,7 +91,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         }
         if (!comparison.areReplicasRepaired()) {
             boolean isCountShown = sampler.sampleAllTables(trust.listUncompared(), deadline);
-            comparison.repairReplicas(isCountShown ? concurrencyLimit.concurrency() : 0, context.streams());
+            comparison.repairReplicas(
+                    isCountShown ? concurrencyLimit.concurrency() : 0,
+                    context.streams(),
+                    table -> isWaived(context, table));
         }
         comparison.reconcilePartitions(concurrencyLimit.concurrency(), context.notes(), context.streams(), trust);
         comparison.skipWaivedRanges(context);

@@ -21,6 +21,7 @@ import io.convoy.migration.plan.model.ChangePlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UnprovenRangesWatcherTest {
     private static final Cluster CLUSTER = TestClusters.orders();
@@ -124,9 +126,95 @@ class UnprovenRangesWatcherTest {
         assertThat(UnprovenRanges.find(notes)
                         .orElseThrow()
                         .adoptBaselines(step, baselines, CLUSTER.name())
-                        .findLosses(FLOW.reverse(), keyspaces, 3, UnprovenRanges.Purpose.DELETION)
+                        .findLosses(FLOW.reverse(), keyspaces, Set.of(3), UnprovenRanges.Purpose.DELETION)
                         .affectWholeRing())
                 .isTrue();
+    }
+
+    /** The two nodes start ten minutes apart, between two regular readings. */
+    @ParameterizedTest
+    @CsvSource({"2, 1, JOINT_OUTAGE", "12, 1, UNSEEN_OUTAGE", "12, 30, UNWATCHED_OUTAGE"})
+    void onlyWatchedRestartsCountAsRolling(int secondFailsAt, int pollInterval, PossibleLoss.Cause expected) {
+        ring.addNode("127.0.2.2", FakeRing.NEW);
+        connections.reconnect(ring, ring.oldNode, ReadFaults.none());
+        notes = JsonNotes.empty();
+        for (int minute = 0; minute <= 30; minute += pollInterval) {
+            applyOutage(ring.newNode, 2, 5, minute);
+            applyOutage(ring.nodes.get(3), secondFailsAt, 15, minute);
+            pollAt(minute);
+        }
+
+        assertThat(observeAt(60).losses()).extracting(PossibleLoss::cause).containsOnly(expected);
+    }
+
+    private static void applyOutage(FakeRing.Node node, int from, int until, int minute) {
+        node.isUp = minute < from || minute >= until;
+        node.answersJmx = node.isUp;
+        if (minute >= until) {
+            node.startMillis = START.plus(Duration.ofMinutes(until)).toEpochMilli();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"r1, 3, true", "r2, 3, false", "r1, 5, false"})
+    void theRestartOfOneRackIsHarmlessIfItCannotHoldAQuorum(String rackOfThird, int replicas, boolean isHarmless) {
+        for (String rack : List.of("r1", "r1", rackOfThird, "r2", "r3")) {
+            ring.addNode("127.0.2." + ring.nodes.size(), FakeRing.NEW);
+            ring.nodes.get(ring.nodes.size() - 1).rack = rack;
+        }
+        notes = JsonNotes.empty();
+        pollAt(0);
+        ring.nodes.subList(3, 6).forEach(node -> node.startMillis++);
+        pollAt(30);
+
+        assertThat(UnprovenRanges.find(notes)
+                        .orElseThrow()
+                        .findLossesAfter(START, FLOW, Set.of(4, replicas))
+                        .isEmpty())
+                .isEqualTo(isHarmless);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-600, true", "600, false"})
+    void aNodeThatMissedTheFirstReadingIsJudgedByTheAgeOfItsStorage(int createdAt, boolean isHarmless) {
+        notes = JsonNotes.empty();
+        ring.newNode.answersJmx = false;
+        pollAt(0);
+        ring.newNode.answersJmx = true;
+        ring.newNode.storageId = Optional.of(START.plusSeconds(createdAt).toEpochMilli() * 1_000);
+
+        assertThat(observeAt(30).isEmpty()).isEqualTo(isHarmless);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void hintsThatWereDroppedBeforeAnUpgradeStillNameTheirNode(boolean isCounterReset) {
+        String hostId = ring.newNode.hostId().toString();
+        ClusterConnections nodes = connections.forCluster(CLUSTER);
+        ComparisonBaselines baselines = new InMemoryComparisonBaselines();
+        baselines.saveBaseline(
+                CLUSTER.name(),
+                FakeRing.NEW,
+                Set.of("shop"),
+                NodeHintCounts.takeSnapshot(nodes, Ring.of(nodes).addresses(), START, connections.executor()));
+        notes = JsonNotes.empty();
+        if (isCounterReset) {
+            notes.put(EarlierLosses.HISTORY_KEY, new EarlierLosses.HintHistory(Map.of(hostId, START.plusSeconds(60))));
+            ring.oldNode.startMillis++;
+        } else {
+            ring.oldNode.lostHints = 7;
+        }
+        pollAt(30);
+
+        assertThat(UnprovenRanges.find(notes)
+                        .orElseThrow()
+                        .adoptBaselines(
+                                new VerifyDatacenter(FakeRing.NEW, FakeRing.OLD, List.of("shop")),
+                                baselines,
+                                CLUSTER.name())
+                        .findLosses(FLOW, List.of("shop"), Set.of(3), UnprovenRanges.Purpose.CLIENTS)
+                        .listNodes())
+                .containsExactly(hostId);
     }
 
     private void restartOldNodes(int minutesApart) {
@@ -137,7 +225,7 @@ class UnprovenRangesWatcherTest {
 
     private OpenLosses observeAt(int minute) {
         pollAt(minute);
-        return UnprovenRanges.find(notes).orElseThrow().findLossesAfter(START, FLOW, 3);
+        return UnprovenRanges.find(notes).orElseThrow().findLossesAfter(START, FLOW, Set.of(3));
     }
 
     private void pollAt(int minute) {

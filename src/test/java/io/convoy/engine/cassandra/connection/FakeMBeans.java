@@ -49,7 +49,10 @@ record FakeMBeans(FakeRing ring, FakeRing.Node node) implements Stubs.Behavior {
             case "SchemaVersion" -> "v1";
             case "HintedHandoffEnabled" -> true;
             case "RemovalStatus" -> "No token removals in process.";
-            case "LiveNodes" -> listAddresses();
+            case "LiveNodes" ->
+                listAddresses().stream()
+                        .filter(address -> ring.getNode(address).isUp)
+                        .toList();
             case "JoiningNodes", "LeavingNodes", "MovingNodes" -> List.of();
             case "LoadMap" -> Map.of(node.address, "1 MiB");
             case "TokenToEndpointMap" ->

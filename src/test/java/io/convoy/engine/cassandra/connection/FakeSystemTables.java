@@ -84,7 +84,7 @@ record FakeSystemTables(FakeRing ring, FakeRing.Node node) {
                 "data_center",
                 member.datacenter,
                 "rack",
-                "r1",
+                member.rack,
                 "release_version",
                 ring.version,
                 "schema_version",

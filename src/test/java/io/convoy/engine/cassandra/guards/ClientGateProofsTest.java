@@ -211,14 +211,14 @@ class ClientGateProofsTest {
     }
 
     @Test
-    void theRestartOfAWholeDatacenterNeedsOneComparisonEvenIfItRecurs() {
+    void theRestartOfAWholeDatacenterDuringTheComparisonKeepsTheGateClosed() {
         makeTheClusterLarge();
-        int closedPolls = 0;
-        do {
+        for (int restart = 0; restart < 5; restart++) {
             ring.listNodes("dc_old").forEach(Node::restart);
-        } while (poll().isPresent() && ++closedPolls < 10);
+            assertThat(poll()).isPresent();
+        }
 
-        assertThat(closedPolls).isEqualTo(2);
+        assertThat(pollRepeatedly()).isEmpty();
     }
 
     @Test

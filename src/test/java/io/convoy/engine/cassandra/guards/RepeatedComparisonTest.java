@@ -187,6 +187,14 @@ class RepeatedComparisonTest {
     }
 
     @Test
+    void oldNodesThatCrashedTogetherUnderClientsAreRepairedWithTheNewOnes() {
+        ring.nodes.stream().filter(node -> node.datacenter.equals(OLD)).forEach(node -> node.startMillis++);
+        ring.oldNode.writes++;
+
+        assertThat(withdraw()).containsExactly("repair of " + NEW + "," + OLD, EVERY_TABLE);
+    }
+
+    @Test
     void aCountedLossIsComparedOnceEvenIfItsCounterIsReset() {
         ring.oldNode.lostHints = 1;
         handler.estimateRemaining(AGAIN, run.nextContext());

@@ -21,6 +21,19 @@ public final class SampleSubrangeProgress {
         return withSuspect(new SuspectRow(17, "amount:left has 1", 5, NOON, NOON.plusSeconds(20), 3));
     }
 
+    public static SubrangeProgress withRowOnlyOnTheLeft(Instant writtenAt) {
+        return withSuspect(new SuspectRow(
+                17,
+                "amount:right lacks",
+                writtenAt.toEpochMilli() * 1_000,
+                NOON,
+                NOON.plusSeconds(20),
+                3,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(new ValueVersions(ValueVersions.Relation.ONLY_LEFT))));
+    }
+
     public static SubrangeProgress withChangingRow() {
         return withSuspect(new SuspectRow(17, "amount:left has 1", 5, NOON, NOON.plus(Duration.ofMinutes(2)), 1));
     }

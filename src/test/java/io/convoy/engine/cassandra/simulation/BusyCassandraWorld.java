@@ -218,6 +218,11 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
     }
 
     @Override
+    public void observeOutages(Runnable observer) {
+        simulated.onOutageChange = observer;
+    }
+
+    @Override
     public boolean hasStartedWork() {
         return simulated.startedWorkAt.isAfter(VirtualTime.now().minusSeconds(10));
     }

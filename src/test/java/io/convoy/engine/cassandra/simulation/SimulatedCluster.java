@@ -46,6 +46,8 @@ public final class SimulatedCluster {
     /** When the latest repair, file check or decommission began. */
     Instant startedWorkAt = Instant.EPOCH;
 
+    Runnable onOutageChange = () -> {};
+
     private final PriorityQueue<Instant> completions = new PriorityQueue<>();
     private Operation<Optional<String>> latestOperation = new Operation<>();
 
@@ -176,6 +178,7 @@ public final class SimulatedCluster {
         if (server.outages++ == 0) {
             server.isUp = false;
             server.downSince = VirtualTime.now();
+            onOutageChange.run();
             breakConnections();
         }
     }
@@ -185,6 +188,7 @@ public final class SimulatedCluster {
         if (--server.outages == 0) {
             server.isUp = true;
             server.downSince = Instant.MAX;
+            onOutageChange.run();
             hints.scheduleDelivery();
         }
     }

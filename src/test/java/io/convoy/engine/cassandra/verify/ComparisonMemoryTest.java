@@ -89,17 +89,6 @@ class ComparisonMemoryTest {
     }
 
     @Test
-    void onlyANodeThatWasDownLongerThanTheHintWindowIsComparedAgain() {
-        Instant late = NOON.plus(Duration.ofHours(3));
-
-        assertThat(SOME.findNodesPastHintWindow(NOON.plus(Duration.ofHours(2)))).isEmpty();
-        assertThat(SOME.findNodesPastHintWindow(late)).containsExactly("10.0.0.1");
-        assertThat(new ComparisonMemory(SOME.trees(), SOME.openParts(), SOME.equalRows(), SOME.downSince(), late)
-                        .findNodesPastHintWindow(late.plusSeconds(5)))
-                .isEmpty();
-    }
-
-    @Test
     void aNodeMayHaveBeenDownSinceTheLastPoll() {
         ComparisonMemory later = new ComparisonMemory(
                 SOME.trees(), SOME.openParts(), SOME.equalRows(), SOME.downSince(), NOON.plusSeconds(5));

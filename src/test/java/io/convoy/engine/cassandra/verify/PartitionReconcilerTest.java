@@ -34,6 +34,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Polls a comparison on a fake ring, after it has found a differing row with the token 17. */
 class PartitionReconcilerTest {
@@ -96,6 +98,25 @@ class PartitionReconcilerTest {
         replaceOldNode();
 
         assertThat(pollAndListRepairedDatacenters(NOON)).containsExactly(OLD, NEW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "-3600, false"})
+    void aRestartExplainsNoRowThatTheCopyHadToBring(int writtenAt, boolean isRepairedAcross) {
+        observe();
+        UnprovenRanges.find(notes).orElseThrow().recordCopyStart(NEW);
+        ring.oldNode.startMillis++;
+        memory.set(new ComparisonMemory(
+                Map.of(),
+                Map.of(
+                        new TablePart("shop", "rows", new TokenSubrange(0, 99)),
+                        SampleSubrangeProgress.withRowOnlyOnTheLeft(NOON.plusSeconds(writtenAt))),
+                Map.of(),
+                Map.of(),
+                NOON));
+
+        assertThat(pollAndListRepairedDatacenters(NOON))
+                .isEqualTo(isRepairedAcross ? List.of("dc_new,dc_old") : List.of(OLD, NEW));
     }
 
     @Test
