@@ -74,17 +74,31 @@ class NodeIdentityCheck {
 
     /** Checks all nodes of the step. The provisioner is asked only about those that are not identified yet. */
     Optional<Outcome> checkStep(RetireNodes step, StepContext context, Provisioner provisioner) {
-        return step.nodes().stream()
-                .filter(node -> !LostNode.isLost(context.notes(), node))
-                .filter(node -> node.address()
-                        .flatMap(address -> findSighting(context, node, resolve(address)))
-                        .filter(sighting -> sighting.verdict() == Verdict.CONFIRMED)
-                        .isEmpty())
+        List<PlannedNode> unidentified = step.nodes().stream()
+                .filter(node -> !LostNode.isLost(context.notes(), node) && !isIdentified(context, node))
+                .toList();
+        Optional<Outcome> obstacle = unidentified.stream()
                 .flatMap(
                         node -> checkNode(
                                 step, context, node, provisioner.readState(NodeOrder.of(context.cluster(), step, node)))
                                 .stream())
                 .findFirst();
+        // A crash after the first stop would lose identifications that cannot be made again.
+        boolean mustStoreFirst = obstacle.isEmpty()
+                && membershipChecks.stream()
+                        .anyMatch(check ->
+                                check.supportsSoftware(step.software()) && check.needsPeersToAnswer(context, step))
+                && unidentified.stream().anyMatch(node -> isIdentified(context, node));
+        return mustStoreFirst
+                ? Optional.of(Outcome.waiting("The nodes of " + step.datacenter() + " are identified", Duration.ZERO))
+                : obstacle;
+    }
+
+    private boolean isIdentified(StepContext context, PlannedNode node) {
+        return node.address()
+                .flatMap(address -> findSighting(context, node, resolve(address)))
+                .filter(sighting -> sighting.verdict() == Verdict.CONFIRMED)
+                .isPresent();
     }
 
     /** Returns the outcome that holds the step back, or empty if the machine may be treated as this node. */

@@ -22,6 +22,11 @@ public interface NodeMembershipCheck {
      */
     NodeIdentity identifyNode(StepContext context, RetireNodes step, PlannedNode node, String address);
 
+    /** Returns whether a node of the step stops answering once the others have stopped, as in a cluster that loses its quorum. */
+    default boolean needsPeersToAnswer(StepContext context, RetireNodes step) {
+        return false;
+    }
+
     /** Describes the members that are down and that the step does not delete. A silent machine may be one of them. */
     List<String> listDownMembers(StepContext context, RetireNodes step);
 

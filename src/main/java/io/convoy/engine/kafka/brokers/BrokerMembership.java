@@ -95,6 +95,11 @@ public final class BrokerMembership implements NodeMembershipCheck {
                 : identifier.identifyInSharedCluster(context.cluster(), node, address);
     }
 
+    @Override
+    public boolean needsPeersToAnswer(StepContext context, RetireNodes step) {
+        return step.nodes().size() > 1 && isWholeClusterRetired(context, step);
+    }
+
     /** Lists the brokers that are down although they have replicas, in the cluster that stays. */
     @Override
     public List<String> listDownMembers(StepContext context, RetireNodes step) {
