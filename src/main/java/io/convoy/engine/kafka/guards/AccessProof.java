@@ -51,6 +51,10 @@ public final class AccessProof implements ClientGateProof {
 
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
+        return align(position, context);
+    }
+
+    Optional<Outcome> align(Position position, StepContext context) {
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, run.destination());
         AccessDiff diff = run.compareAccess(
@@ -72,7 +76,8 @@ public final class AccessProof implements ClientGateProof {
 
     /** An application that has been asked to move may use the destination without having a group member there. */
     static boolean mayHaveMovedClients(Position position, RunNotes notes) {
-        return position.completedSteps().stream()
+        return LateTopicPreparation.awaitsReaders(position)
+                || position.completedSteps().stream()
                         .anyMatch(step ->
                                 step instanceof ReadBoth || step instanceof ReadThere || step instanceof StartService)
                 || ApplicationStatus.listAll(notes).stream().anyMatch(status -> status.questionCount() > 0);

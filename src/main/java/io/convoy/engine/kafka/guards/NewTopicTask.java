@@ -83,6 +83,7 @@ public final class NewTopicTask implements BackgroundTask {
     private boolean followIntoExisting(MakeTopics step, Position position, StepContext context) {
         // A second alignment in one poll would create a topic before its name has been stored.
         boolean isAlignedByStep = position.findClientGate().isPresent()
+                || LateTopicPreparation.awaitsReaders(position)
                 || position.currentSteps().stream()
                         .anyMatch(current -> current instanceof MakeTopics || current instanceof MirrorTopics);
         boolean isCreating = !isAlignedByStep

@@ -31,14 +31,14 @@ import java.util.stream.Collectors;
  * topic with fewer replicas than in the source is an objection, because adding replicas copies data.
  */
 @Singleton
-final class TopicsProof implements ClientGateProof {
+public final class TopicsProof implements ClientGateProof {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final KafkaConnections connections;
 
-    TopicsProof(KafkaConnections connections) {
+    public TopicsProof(KafkaConnections connections) {
         this.connections = connections;
     }
 
@@ -59,6 +59,11 @@ final class TopicsProof implements ClientGateProof {
 
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
+        return align(position, context);
+    }
+
+    /** Makes the next changes, and returns empty once the destination has every topic. */
+    public Optional<Outcome> align(Position position, StepContext context) {
         MakeTopics step = findLatestStep(position).orElseThrow();
         PositionRecorder.record(position, context.notes());
         if (ExistingTarget.isAt(context.cluster(), step.destination())) {
