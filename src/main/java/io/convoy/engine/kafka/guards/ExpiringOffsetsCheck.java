@@ -27,7 +27,7 @@ import java.util.Optional;
 final class ExpiringOffsetsCheck implements StepPrecondition {
 
     private static final String RETENTION = "offsets.retention.minutes";
-    private static final long DEFAULT_MINUTES = Duration.ofDays(7).toMinutes();
+    static final long DEFAULT_MINUTES = Duration.ofDays(7).toMinutes();
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
     private final KafkaConnections connections;
@@ -70,7 +70,7 @@ final class ExpiringOffsetsCheck implements StepPrecondition {
     }
 
     /** Kafka's default is assumed if a managed service, or a lack of rights, hides the setting. */
-    private static long readRetentionMinutes(TopicAndGroupAdmin cluster) {
+    static long readRetentionMinutes(TopicAndGroupAdmin cluster) {
         List<BrokerId> brokers = cluster.readLiveBrokers().ids().stream()
                 .limit(1)
                 .map(BrokerId::new)

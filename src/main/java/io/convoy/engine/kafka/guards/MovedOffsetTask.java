@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Commits the offsets of moved groups again until the groups commit by themselves. Kafka would otherwise delete them after
+ * Commits the offsets of moved groups again while the groups are idle. Kafka would otherwise delete them after
  * the destination's {@code offsets.retention.minutes}, and an idle group would start where {@code auto.offset.reset} says.
  * After missed renewals, client gates stay closed until the expired offsets are restored.
  */
@@ -32,7 +32,7 @@ final class MovedOffsetTask implements BackgroundTask, ClientGateProof {
     private final KafkaConnections connections;
 
     record Renewal(Instant succeededAt, Instant dueAt) {
-        /** Offsets that vanish between punctual renewals were deleted on purpose, and are not restored. */
+
         boolean isMissed(Instant now) {
             return now.isAfter(succeededAt.plus(INTERVAL.multipliedBy(2)));
         }
@@ -90,12 +90,20 @@ final class MovedOffsetTask implements BackgroundTask, ClientGateProof {
         if (MirrorWatcher.listPlannedIds(position)
                 .anyMatch(destination.readLiveBrokers().clusterId()::equals)) {
             IdleMovedGroups groups = new IdleMovedGroups(destination, context);
-            if (last.isMissed(context.now())) {
-                groups.restoreExpiredOffsets();
-            }
+            // Otherwise, offsets that vanish were deleted on purpose, or would have expired in the source too.
+            groups.restoreExpiredOffsets(
+                    () -> last.isMissed(context.now()) || expiresSooner(destination, position, context));
             groups.renewOffsets();
             recordSuccess(context);
         }
+    }
+
+    private boolean expiresSooner(TopicAndGroupAdmin destination, Position position, StepContext context) {
+        String source = TwoClusterRun.of(position.plan()).orElseThrow().source();
+        return ExpiringOffsetsCheck.readRetentionMinutes(destination)
+                < (ClusterTeardownCheck.hasProof(source, context.notes())
+                        ? ExpiringOffsetsCheck.DEFAULT_MINUTES
+                        : ExpiringOffsetsCheck.readRetentionMinutes(connections.getTopicAdminForSide(context, source)));
     }
 
     private static void recordSuccess(StepContext context) {

@@ -9,10 +9,11 @@ import io.convoy.migration.execution.notes.RunNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
-/** The run note with the offsets that a moved group has got in the destination. It is kept until the group is seen to use them. */
+/** The run note with the offsets that a moved group has got or left in the destination. It is kept while the group is idle. */
 record GivenOffsets(String group, List<GivenOffset> offsets) {
 
     private static final NoteKey<GivenOffsets> KEY = new NoteKey<>("kafka/given-offsets", GivenOffsets.class);
@@ -20,11 +21,19 @@ record GivenOffsets(String group, List<GivenOffset> offsets) {
     record GivenOffset(String topic, int partition, long offset, String metadata) {}
 
     static void save(RunNotes notes, String group, Map<PartitionId, OffsetAndMetadata> offsets) {
+        notes.put(KEY.child(Digest.of(group)), of(group, offsets));
+    }
+
+    static boolean areStored(RunNotes notes, String group, Map<PartitionId, OffsetAndMetadata> offsets) {
+        return notes.find(KEY.child(Digest.of(group))).equals(Optional.of(of(group, offsets)));
+    }
+
+    private static GivenOffsets of(String group, Map<PartitionId, OffsetAndMetadata> offsets) {
         List<GivenOffset> given = new ArrayList<>();
         new TreeMap<>(offsets)
                 .forEach((id, offset) ->
                         given.add(new GivenOffset(id.topic(), id.partition(), offset.offset(), offset.metadata())));
-        notes.put(KEY.child(Digest.of(group)), new GivenOffsets(group, given));
+        return new GivenOffsets(group, given);
     }
 
     static List<GivenOffsets> listIn(RunNotes notes) {
