@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MirroredApplicationsTest {
 
@@ -257,6 +259,25 @@ class MirroredApplicationsTest {
 
         assertThat(rig.status("shop").detail()).contains("order:orders", "till");
         assertThat(rig.questions()).doesNotContain("shop STOP");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "producer-id=7, receipts, false",
+        "transactional-id=job-1, orders, false",
+        "transactional-id=shop-1, orders, true",
+        "producer-id=7, orders, true"
+    })
+    void aWriterIsStoppedOnlyIfItsDeclarationExplainsTheProducersOfItsTopic(
+            String name, String furtherTopic, boolean isAsked) {
+        clusters.createTopic("receipts", "delete");
+        rig.declare(SHOP + ", transactionalIds: ['shop-*']", MAIL);
+        clusters.producers.add(new ProducerTrace(
+                "7", 1, name, name, Optional.of(Long.MAX_VALUE), Optional.of(List.of("orders", furtherTopic))));
+        rig.move("mail", "orders", OLD, NEW);
+
+        assertThat(rig.questions().contains("shop STOP")).isEqualTo(isAsked);
+        assertThat(rig.status("shop").detail().contains("early-write:orders")).isNotEqualTo(isAsked);
     }
 
     @Test
