@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -29,6 +30,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -194,6 +196,18 @@ public class KafkaConnections implements KafkaConnector {
     /** Creates a producer that uses {@code acks=all} and gives up on a record after 30 seconds. */
     public Producer<byte[], byte[]> createProducer(KafkaConnection connection) {
         return createProducer(connection, "all", CLOSE_TIMEOUT);
+    }
+
+    /** Writes one record, and waits until all in-sync replicas have it. */
+    void send(KafkaConnection connection, ProducerRecord<byte[], byte[]> record) {
+        try (Producer<byte[], byte[]> producer = createProducer(connection, "all", API_TIMEOUT)) {
+            producer.send(record).get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UnreachableKafkaException("Interrupted while writing to " + record.topic());
+        } catch (ExecutionException | KafkaException e) {
+            throw new UnreachableKafkaException("Kafka reported an error while writing to " + record.topic(), e);
+        }
     }
 
     /** Creates a producer that waits only for the leader, so that it can write to a partition whose followers cannot fetch. */

@@ -1,17 +1,20 @@
 package io.convoy.engine.kafka.connection;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Uuid;
 
 /** Reads the state of a MirrorMaker from the internal topics that it maintains in the target cluster. */
 public final class MirrorStateReader {
 
-    /** Topic ids are unique across clusters, so all connections share the cache. */
-    private static final MirrorOffsetsCache CACHE = new MirrorOffsetsCache();
+    /** Topic ids are unique across clusters, so all connections share the caches. */
+    private static final TopicStateCache<MirrorOffsets> OFFSETS =
+            new TopicStateCache<>(MirrorOffsets::new, MirrorOffsets::copy);
+
+    private static final TopicStateCache<MirrorConnector> CONNECTORS =
+            new TopicStateCache<>(MirrorConnector::new, MirrorConnector::copy);
 
     private final Function<String, Optional<Uuid>> findTopicId;
     private final TopicReader topicReader;
@@ -25,14 +28,23 @@ public final class MirrorStateReader {
 
     /** Reads how far MirrorMaker has copied each partition. */
     public MirrorOffsets readOffsets() {
-        String topic = MirrorOffsets.offsetsTopic(sourceAlias);
+        return readState(MirrorOffsets.offsetsTopic(sourceAlias), OFFSETS, MirrorOffsets::add);
+    }
+
+    MirrorConnector readConnector() {
+        return readState(MirrorConnector.configTopic(sourceAlias), CONNECTORS, MirrorConnector::add);
+    }
+
+    private <S> S readState(
+            String topic, TopicStateCache<S> cache, BiConsumer<S, ConsumerRecord<byte[], byte[]>> update) {
         Optional<Uuid> topicId = findTopicId.apply(topic);
-        MirrorOffsetsCache.Reading reading = topicId.map(CACHE::take).orElseGet(MirrorOffsetsCache.Reading::new);
-        if (!topicReader.readToEnd(topic, topicId, reading.positions(), reading.offsets()::add)) {
+        TopicStateCache.Reading<S> reading = cache.take(topicId);
+        if (!topicReader.readToEnd(
+                topic, topicId, reading.positions(), entry -> update.accept(reading.state(), entry))) {
             throw new UnreachableKafkaException("Topic " + topic + " could not be read to its end");
         }
-        topicId.ifPresent(id -> CACHE.put(id, reading));
-        return reading.offsets();
+        topicId.ifPresent(id -> cache.put(id, reading));
+        return reading.state();
     }
 
     String offsetSyncsTopic() {
@@ -49,17 +61,6 @@ public final class MirrorStateReader {
 
     /** Reads a setting with which MirrorMaker runs; empty until it has stored its configuration. */
     public Optional<String> readConnectorSetting(String key) {
-        List<String> values = new ArrayList<>();
-        String topic = "mm2-configs." + sourceAlias + ".internal";
-        topicReader.readToEnd(topic, findTopicId.apply(topic), entry -> {
-            if (entry.value() != null
-                    && new String(entry.key(), StandardCharsets.UTF_8).equals("connector-MirrorSourceConnector")) {
-                values.add(MirrorFailure.StatusCollector.parseJson(entry.value())
-                        .path("properties")
-                        .path(key)
-                        .asText());
-            }
-        });
-        return values.stream().reduce((earlier, later) -> later);
+        return readConnector().findSetting(key);
     }
 }

@@ -121,7 +121,7 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize, B
                         "MirrorMaker",
                         "It runs as " + Plurals.format(workerCount, "worker") + " on port " + MirrorSettings.PORT
                                 + ", each copying about " + new ByteSize(BYTES_PER_DAY)
-                                + " a day. Convoy restarts them when the source gets a new topic.",
+                                + " a day. ",
                         "Place them near the destination, and add machines to target.workers if the copy would take too long."));
     }
 

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.twoclusters;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.MirrorConnector;
 import io.convoy.engine.kafka.connection.MirrorFailure;
 import io.convoy.engine.kafka.connection.MirrorStateReader;
 import io.convoy.engine.kafka.connection.OwnedTopics;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -50,6 +52,7 @@ public class MirrorMakerReconciler {
     private final Function<Cluster, Provisioner> provisionerOf;
     private final Function<Cluster, Optional<MirrorFailure>> failureReader;
     private final BiFunction<Cluster, String, Optional<String>> settingReader;
+    private final BiConsumer<Cluster, Map<String, String>> connectorUpdater;
     private final Duration backoff;
 
     /**
@@ -126,6 +129,7 @@ public class MirrorMakerReconciler {
                 provisioners::provisionerFor,
                 cluster -> readLatestFailure(cluster, connections),
                 (cluster, key) -> openState(cluster, connections).readConnectorSetting(key),
+                (cluster, values) -> MirrorConnector.update(cluster, values, connections),
                 BACKOFF);
     }
 
@@ -133,14 +137,16 @@ public class MirrorMakerReconciler {
             Function<Cluster, Provisioner> provisionerOf,
             Function<Cluster, Optional<MirrorFailure>> failureReader,
             Duration backoff) {
-        this(provisionerOf, failureReader, (cluster, key) -> Optional.empty(), backoff);
+        this(provisionerOf, failureReader, (cluster, key) -> Optional.empty(), (cluster, values) -> {}, backoff);
     }
 
     MirrorMakerReconciler(
             Function<Cluster, Provisioner> provisionerOf,
             Function<Cluster, Optional<MirrorFailure>> failureReader,
             BiFunction<Cluster, String, Optional<String>> settingReader,
+            BiConsumer<Cluster, Map<String, String>> connectorUpdater,
             Duration backoff) {
+        this.connectorUpdater = connectorUpdater;
         this.settingReader = settingReader;
         this.provisionerOf = provisionerOf;
         this.failureReader = failureReader;
@@ -164,7 +170,11 @@ public class MirrorMakerReconciler {
     /** Restarts dead or failed workers and returns the problem; empty if MirrorMaker is healthy. */
     Optional<MirrorProblem> reconcile(StepContext context) {
         List<NodeOrder> workers = listOrders(context);
-        return update(workers, context).or(() -> reconcile(context.cluster(), workers, context.now()));
+        Optional<MirrorProblem> problem =
+                update(workers, context).or(() -> reconcile(context.cluster(), workers, context.now()));
+        connectorUpdater.accept(
+                context.cluster(), mirrorSettingsOf(context.cluster()).selectChangingSettings(workers.get(0)));
+        return problem;
     }
 
     /** Restarts workers whose settings are out of date, and returns whether that is under way. */
@@ -172,16 +182,11 @@ public class MirrorMakerReconciler {
         return update(listOrders(context), context).isPresent();
     }
 
-    /** An existing destination's list of topics grows. For a new cluster, Convoy 0.3.0 let the workers copy topic settings. */
+    /** For a new cluster, Convoy 0.3.0 let the workers copy topic settings. Their files must change, because that can delete records. */
     private Optional<MirrorProblem> update(List<NodeOrder> workers, StepContext context) {
         Cluster cluster = context.cluster();
         return ExistingTarget.of(cluster).isPresent()
-                ? createUpdater(cluster, "topics")
-                        .update(
-                                workers,
-                                mirrorSettingsOf(cluster).topicFilterKey(),
-                                "with the source's new topics",
-                                context)
+                ? Optional.empty()
                 : createUpdater(cluster, MirrorSettings.SETTINGS_SYNC)
                         .update(
                                 workers,

@@ -10,6 +10,7 @@ import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.provision.NodeOrder;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,6 +49,7 @@ public record MirrorSettings(TwoClusterMigration migration) {
     static final String SETTINGS_SYNC = "sync.topic.configs.enabled";
 
     private static final String POLICY_PACKAGE = "org.apache.kafka.connect.mirror.";
+    private static final String TASKS = "tasks.max";
     private static final int REPLICAS = 3;
     private static final int TASKS_PER_WORKER = 4;
     private static final int MEBIBYTE = 1 << 20;
@@ -91,6 +93,19 @@ public record MirrorSettings(TwoClusterMigration migration) {
             properties.put(topicFilterKey(), toTopicFilter(topics));
         }
         return new ProvisionNodes(migration.destination(), SOFTWARE, VERSION, workers(), properties);
+    }
+
+    /** Returns the connector's settings that follow the run: more workers need more tasks, and an existing destination's list of topics grows. */
+    Map<String, String> selectChangingSettings(NodeOrder worker) {
+        return Map.of(
+                TASKS,
+                String.valueOf(countTasks()),
+                "topics",
+                Objects.requireNonNull(worker.settings().get(topicFilterKey())));
+    }
+
+    int countTasks() {
+        return TASKS_PER_WORKER * workers().size();
     }
 
     String topicFilterKey() {
@@ -193,7 +208,7 @@ public record MirrorSettings(TwoClusterMigration migration) {
     private void putWorkerCoordination(Map<String, String> properties) {
         properties.put("listeners", "http://" + NodeOrder.ADDRESS_PLACEHOLDER + ":" + PORT);
         properties.put("dedicated.mode.enable.internal.rest", "true");
-        properties.put("tasks.max", String.valueOf(TASKS_PER_WORKER * workers().size()));
+        properties.put(TASKS, String.valueOf(countTasks()));
         // By default, the tasks of a dead worker would stay unassigned for five minutes.
         properties.put(migration.destination() + ".scheduled.rebalance.max.delay.ms", "0");
     }

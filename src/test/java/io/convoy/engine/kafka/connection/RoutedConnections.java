@@ -12,18 +12,22 @@ import java.util.function.Predicate;
 import org.apache.commons.lang3.reflect.FieldUtils;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
 
-/** The connections of one simulated process of Convoy. Its admin clients and consumers are chosen by their bootstrap servers. */
+/** The connections of one simulated process of Convoy. Its clients are chosen by their bootstrap servers. */
 public final class RoutedConnections extends KafkaConnections {
 
     private final Function<String, Admin> admins;
     private final Function<String, Consumer<byte[], byte[]>> consumers;
+    private final Function<String, Producer<byte[], byte[]>> producers;
     private final Predicate<String> isListening;
 
     public RoutedConnections(
             Function<String, Admin> admins,
             Function<String, Consumer<byte[], byte[]>> consumers,
+            Function<String, Producer<byte[], byte[]>> producers,
             Predicate<String> isListening) {
+        this.producers = producers;
         this.admins = admins;
         this.consumers = consumers;
         this.isListening = isListening;
@@ -33,8 +37,10 @@ public final class RoutedConnections extends KafkaConnections {
     /** The static cache would outlive a simulated process, and the next simulation uses the same topic ids. */
     private static void clearOffsetsCache() {
         try {
-            Object cache = FieldUtils.readStaticField(MirrorStateReader.class, "CACHE", true);
-            ((Map<?, ?>) FieldUtils.readField(cache, "readings", true)).clear();
+            for (String name : List.of("OFFSETS", "CONNECTORS")) {
+                Object cache = FieldUtils.readStaticField(MirrorStateReader.class, name, true);
+                ((Map<?, ?>) FieldUtils.readField(cache, "readings", true)).clear();
+            }
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }
@@ -48,6 +54,11 @@ public final class RoutedConnections extends KafkaConnections {
     @Override
     Consumer<byte[], byte[]> openConsumer(Map<String, Object> properties) {
         return consumers.apply(String.valueOf(properties.get("bootstrap.servers")));
+    }
+
+    @Override
+    Producer<byte[], byte[]> openProducer(Map<String, Object> properties) {
+        return producers.apply(String.valueOf(properties.get("bootstrap.servers")));
     }
 
     @Override

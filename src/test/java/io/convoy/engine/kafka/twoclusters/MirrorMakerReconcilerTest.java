@@ -157,7 +157,11 @@ class MirrorMakerReconcilerTest {
                         NOW)
                 .context();
         Function<String, MirrorMakerReconciler> withSync = value -> new MirrorMakerReconciler(
-                any -> recorder, any -> Optional.empty(), (any, key) -> Optional.of(value), Duration.ZERO);
+                any -> recorder,
+                any -> Optional.empty(),
+                (any, key) -> Optional.of(value),
+                (any, values) -> {},
+                Duration.ZERO);
         assertThat(withSync.apply("false").updateWorkers(context)).isFalse();
 
         assertThat(withSync.apply("").keepRunning(context)).isPresent();

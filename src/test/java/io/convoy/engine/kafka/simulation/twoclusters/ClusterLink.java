@@ -4,6 +4,7 @@ import io.convoy.Stubs;
 import io.convoy.engine.kafka.connection.AdminResults;
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.VirtualTime;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -12,7 +13,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** Convoy's connection to one cluster. Each part of a request can time out by itself. */
@@ -38,6 +43,26 @@ record ClusterLink(RecordCluster cluster, ConvoyLink network) {
     @SuppressWarnings("unchecked")
     Consumer<byte[], byte[]> openConsumer() {
         return Stubs.create(Consumer.class, new LogConsumer(this));
+    }
+
+    @SuppressWarnings("unchecked")
+    Producer<byte[], byte[]> openProducer() {
+        return Stubs.create(Producer.class, (method, arguments) -> switch (method) {
+            case "send" -> complete(() -> append((ProducerRecord<byte[], byte[]>) arguments[0]));
+            case "close" -> null;
+            default -> throw new AssertionError("The simulation has no " + method);
+        });
+    }
+
+    private RecordMetadata append(ProducerRecord<byte[], byte[]> record) {
+        RecordLog log = cluster.getLog(new TopicPartition(record.topic(), record.partition()));
+        log.append(
+                Payload.of(
+                        new String(record.key(), StandardCharsets.ISO_8859_1),
+                        new String(record.value(), StandardCharsets.ISO_8859_1)),
+                RecordLog.NO_PRODUCER_ID);
+        acknowledge("writes to " + record.topic());
+        return new RecordMetadata(log.id, log.end - 1, 0, -1, -1, -1);
     }
 
     boolean isOpen() {

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.simulation.twoclusters;
 
 import static java.util.Objects.requireNonNull;
 
+import io.convoy.common.base.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,10 +31,11 @@ final class MirrorTask {
     private final RecordCluster destination;
     private final Map<String, String> properties;
     private final String alias;
-    private final Predicate<String> isSelected;
+
     private final IsolationLevel isolation;
     private final String codec;
     private final long producerId;
+
     private final Map<TopicPartition, Long> positions = new HashMap<>();
     private final Map<TopicPartition, String> offsetKeys = new HashMap<>();
 
@@ -46,7 +48,7 @@ final class MirrorTask {
         this.properties = properties;
         this.alias = requireNonNull(properties.get("clusters")).replaceFirst(",.*", "");
         String topics = properties.getOrDefault(alias + "->" + destination + ".topics", ".*");
-        this.isSelected = Pattern.compile(topics.replace(',', '|')).asMatchPredicate();
+
         this.isolation = "read_committed".equals(properties.get(alias + ".consumer.isolation.level"))
                 ? IsolationLevel.READ_COMMITTED
                 : IsolationLevel.READ_UNCOMMITTED;
@@ -61,8 +63,8 @@ final class MirrorTask {
                 "configs",
                 Payload.of(
                         "connector-MirrorSourceConnector",
-                        "{\"properties\":{\"topics\":\"%s\",\"sync.topic.configs.enabled\":\"%s\"}}"
-                                .formatted(topics, syncsSettings())));
+                        "{\"properties\":{\"tasks.max\":\"%s\",\"topics\":\"%s\",\"sync.topic.configs.enabled\":\"%s\"}}"
+                                .formatted(properties.get("tasks.max"), topics, syncsSettings())));
         reportState("RUNNING");
     }
 
@@ -81,6 +83,7 @@ final class MirrorTask {
             pendingSyncs.clear();
         }
         boolean hasCopied = false;
+        Predicate<String> isSelected = readTopicFilter();
         for (RecordTopic topic : source.topics.values()) {
             if (isSelected.test(topic.name)) {
                 refreshTopic(topic);
@@ -90,6 +93,18 @@ final class MirrorTask {
             }
         }
         return hasCopied;
+    }
+
+    /** A running worker follows the latest record of its configuration topic. */
+    private Predicate<String> readTopicFilter() {
+        return destination.listLogs(nameOwnTopic("configs")).stream()
+                .flatMap(log -> log.read(log.end - 1, log.end, IsolationLevel.READ_COMMITTED).stream())
+                .map(entry -> Json.parseOrMissing(requireNonNull(entry.payload().value()))
+                        .at("/properties/topics")
+                        .asText())
+                .map(topics -> Pattern.compile(topics.replace(',', '|')).asMatchPredicate())
+                .findFirst()
+                .orElse(topic -> false);
     }
 
     boolean hasBacklog() {

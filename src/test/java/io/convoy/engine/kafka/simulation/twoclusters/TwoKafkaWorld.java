@@ -84,6 +84,7 @@ final class TwoKafkaWorld implements World {
                 () -> new RoutedConnections(
                         servers -> route(servers).openAdmin(),
                         servers -> route(servers).openConsumer(),
+                        servers -> route(servers).openProducer(),
                         host -> link.isOpen() && machines.hasBrokerAt(host)));
         beans.put(ProvisionerSelector.class, new ProvisionerSelector(() -> machines));
         beans.put(
