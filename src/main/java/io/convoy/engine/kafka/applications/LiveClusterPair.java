@@ -49,12 +49,13 @@ final class LiveClusterPair implements ClusterPair {
 
     @Override
     public List<TopicDefinition> listTopics(String datacenter) {
-        return admin(datacenter).listTopics();
+        return admin(datacenter).useSnapshot().listTopics();
     }
 
     @Override
     public ConsumptionSnapshot readConsumption(String datacenter) {
-        return snapshots.computeIfAbsent(datacenter, side -> admin(side).readConsumption());
+        return snapshots.computeIfAbsent(
+                datacenter, side -> admin(side).useSnapshot().readConsumption());
     }
 
     @Override
@@ -73,7 +74,7 @@ final class LiveClusterPair implements ClusterPair {
     /** A consumer would wait at an open transaction and delay the other applications, so that case is recognised first. */
     @Override
     public LogReader openLogs(String datacenter) {
-        TopicLogs logs = new LiveTopicLogs(admin(datacenter));
+        TopicLogs logs = new LiveTopicLogs(admin(datacenter).useSnapshot());
         return ranges -> {
             Map<PartitionId, LogSpan> stable = new HashMap<>(ranges);
             stable.entrySet()

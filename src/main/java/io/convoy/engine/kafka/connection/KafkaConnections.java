@@ -119,7 +119,8 @@ public class KafkaConnections implements KafkaConnector {
     public TopicAndGroupAdmin getTopicAdminForSide(StepContext context, String datacenter) {
         Cluster cluster = context.cluster();
         return limitToTenant(
-                getTopicAdminForSide(cluster, datacenter), cluster, datacenter, Optional.of(context.notes()));
+                        getTopicAdminForSide(cluster, datacenter), cluster, datacenter, Optional.of(context.notes()))
+                .recordIn(context.cache().getOrCreate(PollSnapshot.class, datacenter, PollSnapshot::new));
     }
 
     private static TopicAndGroupAdmin limitToTenant(

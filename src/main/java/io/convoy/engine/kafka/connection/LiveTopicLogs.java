@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
@@ -78,8 +79,15 @@ public class LiveTopicLogs implements TopicLogs {
     }
 
     @Override
-    public List<TopicDefinition> listCompactedTopics() {
-        return admin.listTopics().stream().filter(TopicDefinition::isCompacted).toList();
+    public List<GroupState> readGroups() {
+        return admin.listConsumerGroups();
+    }
+
+    @Override
+    public List<TopicDefinition> listCompactedTopics(Set<String> skipped) {
+        return admin.useSnapshot().listTopicsExcept(skipped).stream()
+                .filter(TopicDefinition::isCompacted)
+                .toList();
     }
 
     @Override

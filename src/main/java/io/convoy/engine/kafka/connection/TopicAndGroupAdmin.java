@@ -17,6 +17,7 @@ import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.model.Traffic;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,12 +59,22 @@ public final class TopicAndGroupAdmin implements LogReader {
     private final ClusterStateReader.FutureAwaiter awaiter;
     private final Consumers consumers;
     private final Optional<TenantScope> scope;
+    private final PollSnapshot snapshot;
+    private final boolean usesSnapshot;
 
     TopicAndGroupAdmin(Admin admin, LiveCluster cluster, Consumers consumers) {
-        this(admin, cluster, consumers, Optional.empty());
+        this(admin, cluster, consumers, Optional.empty(), new PollSnapshot(), false);
     }
 
-    private TopicAndGroupAdmin(Admin admin, LiveCluster cluster, Consumers consumers, Optional<TenantScope> scope) {
+    private TopicAndGroupAdmin(
+            Admin admin,
+            LiveCluster cluster,
+            Consumers consumers,
+            Optional<TenantScope> scope,
+            PollSnapshot snapshot,
+            boolean usesSnapshot) {
+        this.snapshot = snapshot;
+        this.usesSnapshot = usesSnapshot;
         this.scope = scope;
         this.cluster = cluster;
         this.admin = admin;
@@ -72,7 +83,19 @@ public final class TopicAndGroupAdmin implements LogReader {
     }
 
     TopicAndGroupAdmin limitTo(TenantScope newScope) {
-        return new TopicAndGroupAdmin(admin, cluster, consumers, Optional.of(newScope));
+        return new TopicAndGroupAdmin(admin, cluster, consumers, Optional.of(newScope), new PollSnapshot(), false);
+    }
+
+    TopicAndGroupAdmin recordIn(PollSnapshot shared) {
+        return new TopicAndGroupAdmin(admin, cluster, consumers, scope, shared, false);
+    }
+
+    /**
+     * Returns a view that reuses the topics, settings and offset ranges that this poll has already read. They are newer than the poll's start, but
+     * may be older than any of its other reads and changes. Do not use it where their order matters, or to permit a deletion.
+     */
+    public TopicAndGroupAdmin useSnapshot() {
+        return new TopicAndGroupAdmin(admin, cluster, consumers, scope, snapshot, true);
     }
 
     /** Reads the brokers and partitions. Of an existing destination, whose disks are not Convoy's, it reads only the brokers. */
@@ -114,8 +137,18 @@ public final class TopicAndGroupAdmin implements LogReader {
 
     /** Lists all topics except internal ones, sorted by name. */
     public List<TopicDefinition> listTopics() {
+        return snapshot.topics().read(usesSnapshot, () -> readDefinitions(Set.of()));
+    }
+
+    List<TopicDefinition> listTopicsExcept(Set<String> skipped) {
+        return skipped.isEmpty() ? listTopics() : readDefinitions(skipped);
+    }
+
+    private List<TopicDefinition> readDefinitions(Set<String> skipped) {
         Map<String, TopicDescription> descriptions = describeTopics();
-        Map<String, Map<String, String>> settings = readTopicSettings(descriptions.keySet());
+        Map<String, Map<String, String>> settings = readTopicSettings(descriptions.keySet().stream()
+                .filter(name -> !skipped.contains(name))
+                .toList());
         return descriptions.values().stream()
                 .filter(topic -> settings.containsKey(topic.name()))
                 .map(topic -> new TopicDefinition(
@@ -128,6 +161,12 @@ public final class TopicAndGroupAdmin implements LogReader {
     }
 
     Map<String, TopicDescription> describeTopics() {
+        return snapshot.descriptions().read(usesSnapshot, () -> Collections.unmodifiableMap(readDescriptions()));
+    }
+
+    private Map<String, TopicDescription> readDescriptions() {
+        // The definitions would lack a topic that later readings have.
+        snapshot.topics().forget();
         if (scope.isPresent()) {
             return scope.get().describeTopics(withAdmin(TenantAdmin::new));
         }
@@ -195,6 +234,10 @@ public final class TopicAndGroupAdmin implements LogReader {
     }
 
     public Map<PartitionId, LogSpan> readLogSpans() {
+        return new HashMap<>(snapshot.logs().read(usesSnapshot, this::readCurrentLogSpans));
+    }
+
+    private Map<PartitionId, LogSpan> readCurrentLogSpans() {
         Set<TopicPartition> partitions = listPartitions();
         Map<TopicPartition, ListOffsetsResultInfo> starts =
                 listOffsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
@@ -34,7 +35,10 @@ public interface TopicLogs extends LogReader {
     /** Counts the transactional producers that the partition remembers; empty if the cluster cannot report them. */
     OptionalInt countTransactionalProducers(PartitionId partition);
 
-    List<TopicDefinition> listCompactedTopics();
+    /** Lists the compacted ones among the topics that were last read, without reading the settings of the skipped ones. */
+    List<TopicDefinition> listCompactedTopics(Set<String> skipped);
+
+    List<GroupState> readGroups();
 
     /**
      * Lists the topics in which one of these partitions has an idempotent or transactional producer other than the

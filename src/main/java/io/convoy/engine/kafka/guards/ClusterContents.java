@@ -3,12 +3,10 @@ package io.convoy.engine.kafka.guards;
 import io.convoy.engine.kafka.acls.TopicVisibility;
 import io.convoy.engine.kafka.connection.AccessRules;
 import io.convoy.engine.kafka.connection.TopicLogs;
-import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -29,8 +27,6 @@ interface ClusterContents extends TopicLogs {
     default Set<String> listTopicsOfAllTenants() {
         return readTopicIds().keySet();
     }
-
-    List<GroupState> readGroups();
 
     AccessRules readAccessRules();
 

@@ -7,12 +7,10 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveTopicLogs;
 import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
-import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 
 /** Implements {@link ClusterContents} by reading a running cluster. */
@@ -49,11 +47,6 @@ final class LiveClusterContents extends LiveTopicLogs implements ClusterContents
     @Override
     public Set<String> listTopicsOfAllTenants() {
         return admin.withAdmin(TenantAdmin::new).listTopicNames();
-    }
-
-    @Override
-    public List<GroupState> readGroups() {
-        return admin.listConsumerGroups();
     }
 
     @Override

@@ -60,6 +60,7 @@ public final class MirrorProof implements ClientGateProof {
         MirrorReading reading =
                 run.readMirror(clusters.openSide(context, run.source()), clusters.openSide(context, run.destination()));
         MirrorHistory history = MirrorHistory.observe(reading, false, context);
+        MirrorWatcher.scheduleAfter(reading, context);
         // A cutover by application raises the objections itself, and holds up only the applications of these topics.
         IncompleteCopies incomplete =
                 gate.step() instanceof MoveApplications ? IncompleteCopies.NONE : IncompleteCopies.of(history, context);

@@ -19,6 +19,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
 public final class MirrorWatcher implements RunWatcher {
 
     private static final NoteKey<NextReading> KEY = new NoteKey<>("kafka/next-mirror-reading", NextReading.class);
+    private static final NoteKey<UncompactedTopics> UNCOMPACTED_KEY =
+            new NoteKey<>("kafka/uncompacted-topics", UncompactedTopics.class);
+    private static final Duration SETTINGS_INTERVAL = Duration.ofMinutes(5);
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
     private static final Duration INTERVAL_PER_PARTITION = Duration.ofMillis(2);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofMinutes(1);
@@ -36,6 +40,9 @@ public final class MirrorWatcher implements RunWatcher {
     private final ClusterContents.Factory clusters;
 
     record NextReading(Instant at) {}
+
+    /** The topics whose settings the watcher does not read again until then. Gates and guards read all of them. */
+    record UncompactedTopics(Set<String> names, Instant until) {}
 
     @Inject
     public MirrorWatcher(KafkaConnections connections) {
@@ -86,8 +93,22 @@ public final class MirrorWatcher implements RunWatcher {
             return;
         }
         MirrorReading reading = run.readMirror(clusters.openSide(context, run.source()), destination);
+        context.notes()
+                .find(UNCOMPACTED_KEY)
+                .filter(known -> context.now().isBefore(known.until()))
+                .ifPresentOrElse(known -> reading.assumeUncompacted(known.names()), () -> context.notes()
+                        .put(
+                                UNCOMPACTED_KEY,
+                                new UncompactedTopics(
+                                        reading.listUncompactedTopics(),
+                                        context.now().plus(SETTINGS_INTERVAL))));
         MirrorHistory.observe(
                 reading, position.completedSteps(MirrorTopics.class).findAny().isEmpty(), context);
+        scheduleAfter(reading, context);
+    }
+
+    /** Sets the time of the next reading. One from a gate's proof saves the watcher its own. */
+    static void scheduleAfter(MirrorReading reading, StepContext context) {
         Duration interval = MIN_INTERVAL.plus(
                 INTERVAL_PER_PARTITION.multipliedBy(reading.logs().size()));
         context.notes().put(KEY, new NextReading(context.now().plus(interval)));

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
-/** Looks for the destination's own records just before a translated offset. A group that starts there would skip them. */
+/**
+ * Looks for the destination's own records just before a translated offset. A group that starts there would skip them. {@link OwnRecordScanner}
+ * does not replace this: it misses records from before its first scan, and in a busy partition it knows only that one precedes the end.
+ */
 final class InterleavingCheck implements LogComparison {
     private static final int OFFSETS = 1_000;
 

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.engine.kafka.connection.TopicLogs;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
@@ -10,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,8 @@ public final class MirrorReading {
     private final Map<String, String> sourceIds;
     private final Map<String, String> copyIds;
     private @Nullable Map<String, TopicDefinition> compactedTopics;
+    private Set<String> assumedUncompacted = Set.of();
+    private @Nullable List<GroupState> groups;
 
     /**
      * Reads both clusters.
@@ -70,10 +75,43 @@ public final class MirrorReading {
     /** Returns the source's compacted topics by name. They are read at the first call. */
     Map<String, TopicDefinition> compactedTopics() {
         if (compactedTopics == null) {
-            compactedTopics = source.listCompactedTopics().stream()
+            compactedTopics = source.listCompactedTopics(assumedUncompacted).stream()
                     .collect(Collectors.toMap(TopicDefinition::name, topic -> topic));
         }
         return compactedTopics;
+    }
+
+    /** Saves reading the settings of these topics. A proof must not assume anything. */
+    public void assumeUncompacted(Set<String> topics) {
+        assumedUncompacted = topics;
+        compactedTopics = null;
+    }
+
+    public Set<String> listUncompactedTopics() {
+        Set<String> topics = new TreeSet<>(sourceIds.keySet());
+        topics.removeAll(compactedTopics().keySet());
+        return topics;
+    }
+
+    /** Answers from the topic's present settings, whatever was assumed. */
+    boolean isCompactedNow(String topic) {
+        if (assumedUncompacted.contains(topic)) {
+            assumeUncompacted(Set.of());
+        }
+        return compactedTopics().containsKey(topic);
+    }
+
+    /** Returns whether the topic has groups in the source, and all have committed at least this offset. They are read at the first call. */
+    boolean haveAllGroupsReached(PartitionId partition, long offset) {
+        if (groups == null) {
+            groups = source.readGroups();
+        }
+        return groups.stream()
+                        .filter(group -> group.topics().contains(partition.topic()))
+                        .mapToLong(group -> group.committed().getOrDefault(partition, -1L))
+                        .min()
+                        .orElse(-1)
+                >= offset;
     }
 
     PartitionId toCopy(PartitionId partition) {

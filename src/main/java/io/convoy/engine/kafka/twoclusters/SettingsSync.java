@@ -17,7 +17,11 @@ public final class SettingsSync {
     public static void followSource(KafkaConnections connections, MakeTopics step, StepContext context) {
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, step.destination());
         List<TopicDefinition> desired = TopicDiff.listDesiredTopics(
-                connections.getTopicAdminForSide(context, step.source()).listTopics(), step);
+                connections
+                        .getTopicAdminForSide(context, step.source())
+                        .useSnapshot()
+                        .listTopics(),
+                step);
 
         new SettingAlignment(step, Extent.BETWEEN_STEPS, context, destination)
                 .compare(

@@ -62,7 +62,7 @@ public final class TenantTopicAligner {
         this.source = connections.getTopicAdminForSide(context, step.source());
         this.destination = connections.getTopicAdminForSide(context, step.destination());
         this.topics = TenantTopics.of(context.cluster(), destination);
-        this.desired = topics.listDesired(source.listTopics(), step);
+        this.desired = topics.listDesired(source.useSnapshot().listTopics(), step);
         this.owned = OwnedTopics.load(context.notes());
     }
 

@@ -71,7 +71,11 @@ public final class TopicsProof implements ClientGateProof {
         }
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, step.destination());
         List<TopicDefinition> desiredTopics = TopicDiff.listDesiredTopics(
-                connections.getTopicAdminForSide(context, step.source()).listTopics(), step);
+                connections
+                        .getTopicAdminForSide(context, step.source())
+                        .useSnapshot()
+                        .listTopics(),
+                step);
         List<TopicDefinition> actualTopics = destination.listTopics();
         int brokerCount = destination.readLiveBrokers().ids().size();
         SettingAlignment.Result alignment = new SettingAlignment(step, Extent.BETWEEN_STEPS, context, destination)

@@ -34,7 +34,38 @@ public record StepContext(
         RunNotes notes,
         DeletionProof proof,
         WindDown windDown,
-        StreamGate streams) {
+        StreamGate streams,
+        PollCache cache) {
+
+    /** Creates a context that caches nothing. */
+    public StepContext(
+            RunId run,
+            StepId step,
+            RunState.Direction direction,
+            Cluster cluster,
+            int attempt,
+            Instant now,
+            Instant attemptStarted,
+            Optional<String> confirmation,
+            RunNotes notes,
+            DeletionProof proof,
+            WindDown windDown,
+            StreamGate streams) {
+        this(
+                run,
+                step,
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                confirmation,
+                notes,
+                proof,
+                windDown,
+                streams,
+                PollCache.NONE);
+    }
 
     /** Creates a context in which nothing may be deleted or streamed. */
     public StepContext(
@@ -62,6 +93,23 @@ public record StepContext(
                 StreamGate.CLOSED);
     }
 
+    public StepContext withNewCache() {
+        return new StepContext(
+                run,
+                step,
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                confirmation,
+                notes,
+                proof,
+                windDown,
+                streams,
+                PollCache.create());
+    }
+
     public StepContext withProof(DeletionProof newProof) {
         return new StepContext(
                 run,
@@ -75,7 +123,8 @@ public record StepContext(
                 notes,
                 newProof,
                 windDown,
-                streams);
+                streams,
+                cache);
     }
 
     public StepContext withStreams(StreamGate gate) {
@@ -91,7 +140,8 @@ public record StepContext(
                 notes,
                 proof,
                 windDown,
-                gate);
+                gate,
+                cache);
     }
 
     public StepContext withWindDown(WindDown newWindDown) {
@@ -107,7 +157,8 @@ public record StepContext(
                 notes,
                 proof,
                 newWindDown,
-                streams);
+                streams,
+                cache);
     }
 
     /** Returns the context for work within a step to which the operator's confirmation does not refer. */
@@ -124,7 +175,8 @@ public record StepContext(
                 notes,
                 proof,
                 windDown,
-                streams);
+                streams,
+                cache);
     }
 
     /** Reports what the step has left to copy, for the plot of the copy rate. */

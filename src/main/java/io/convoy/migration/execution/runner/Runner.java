@@ -258,6 +258,7 @@ public class Runner {
                         claimedStep.attempt().startedAt(),
                         claimedStep.confirmation(),
                         claimedStep.notes())
-                .withWindDown(claimedStep.windDown());
+                .withWindDown(claimedStep.windDown())
+                .withNewCache();
     }
 }

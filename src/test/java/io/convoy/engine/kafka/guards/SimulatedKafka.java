@@ -269,9 +269,9 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
     }
 
     @Override
-    public List<TopicDefinition> listCompactedTopics() {
+    public List<TopicDefinition> listCompactedTopics(Set<String> skipped) {
         return listVisibleTopics().stream()
-                .filter(topic -> topic.isCompacted)
+                .filter(topic -> topic.isCompacted && !skipped.contains(topic.name))
                 .map(topic -> new TopicDefinition(
                         topic.name,
                         1,
