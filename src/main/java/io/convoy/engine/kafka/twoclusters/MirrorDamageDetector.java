@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
  *
  * <p>These are not gaps: the removal of records that were copied, of transaction markers, and of records from before
  * the move that expire during the initial copy. Compaction does not move a partition's start.
+ *
+ * <p>No client has moved during the initial copy, so a gap from that time is cleared once every group has passed it in the source.
  */
 final class MirrorDamageDetector {
 
@@ -102,7 +104,10 @@ final class MirrorDamageDetector {
             PartitionHistory history = historyOf(previous, index);
             Reading offsets = readings.get(index);
             long missing = countMissingOffsets(partition, history, offsets);
-            if (missing > 0) {
+            if (missing > 0 && isInitialCopy && isGapFinal(history, offsets)) {
+                partitions.add(history.advance(offsets)
+                        .withGapEnd(Optional.of(offsets.log().start())));
+            } else if (missing > 0) {
                 String gap = Plurals.format(missing, "offset") + " of partition " + index
                         + " left the source, by retention or DeleteRecords, before MirrorMaker copied them";
                 if (isGapFinal(history, offsets)) {
@@ -112,6 +117,14 @@ final class MirrorDamageDetector {
                 partitions.add(history.suspectGap(offsets, now));
             } else {
                 partitions.add(skipTrailingMarkers(partition, history, history.advance(offsets)));
+            }
+            PartitionHistory next = clearPassedGap(partition, partitions.get(index));
+            partitions.set(index, next);
+            if (next.gapEnd().isPresent()) {
+                doubt = Optional.of("Records of partition " + index
+                        + " left the source, by retention or DeleteRecords, before MirrorMaker copied them."
+                        + " This passes when the topic has groups, and all have committed offset "
+                        + next.gapEnd().get() + " in the source");
             }
             if (offsets.copied() > 0 && offsets.copyEnd() == 0 && !offsets.log().isEmpty()) {
                 doubt = Optional.of("MirrorMaker has copied partition " + index + ", but its copy is missing or empty");
@@ -124,6 +137,10 @@ final class MirrorDamageDetector {
                 partitions,
                 Optional.empty(),
                 doubt);
+    }
+
+    private PartitionHistory clearPassedGap(PartitionId partition, PartitionHistory history) {
+        return history.withGapEnd(history.gapEnd().filter(end -> !reading.haveAllGroupsReached(partition, end)));
     }
 
     private static String keepFirstId(String firstId, String currentId) {
@@ -162,7 +179,7 @@ final class MirrorDamageDetector {
     }
 
     private boolean hasRecordAtEveryOffset(PartitionId partition) {
-        return !reading.compactedTopics().containsKey(partition.topic())
+        return !reading.isCompactedNow(partition.topic())
                 && reading.source().countTransactionalProducers(partition).equals(OptionalInt.of(0));
     }
 

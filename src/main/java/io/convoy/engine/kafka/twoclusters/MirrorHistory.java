@@ -122,12 +122,13 @@ public record MirrorHistory(
     }
 
     private Measurement toMeasurement(Instant now) {
-        List<String> blindSpots = new ArrayList<>(List.of(
-                "A topic that was recreated before Convoy first read it is not seen.",
-                "Records that were removed and skipped between two readings are seen only if the copy grew by fewer"
-                        + " offsets than the source, and never in compacted or transactional topics or before Kafka 2.8.",
-                "Records from before the move that expired during the initial copy, and those of Kafka Streams'"
-                        + " repartition topics, are left out."));
+        List<String> blindSpots = new ArrayList<>(
+                List.of(
+                        "A topic that was recreated before Convoy first read it is not seen.",
+                        "Records that were removed and skipped between two readings are seen only if the copy grew by fewer"
+                                + " offsets than the source, and never in compacted or transactional topics or before Kafka 2.8.",
+                        "Records from before the move that expired during the initial copy, and those of Kafka Streams'"
+                                + " repartition topics, are left out. So are newer records that expired then, once all groups had passed them."));
         describeMissingIds().ifPresent(limit -> blindSpots.add(limit + "."));
         return new Measurement(
                 "Recreated topics and records that MirrorMaker skipped",

@@ -13,11 +13,13 @@ import java.util.Optional;
  * @param end the source's end offset at the latest reading
  * @param firstEnd the source's end offset when mirroring began
  * @param gapSince when the source was first seen to start above MirrorMaker's offset, if it still does
+ * @param gapEnd the offset after the last gap of the initial copy, until all groups have passed it
  */
-record PartitionHistory(long accounted, long stable, long end, long firstEnd, Optional<Instant> gapSince) {
+record PartitionHistory(
+        long accounted, long stable, long end, long firstEnd, Optional<Instant> gapSince, Optional<Long> gapEnd) {
 
     /** The history of a partition that was created after mirroring began. */
-    static final PartitionHistory NEW = new PartitionHistory(0, 0, 0, 0, Optional.empty());
+    static final PartitionHistory NEW = new PartitionHistory(0, 0, 0, 0, Optional.empty(), Optional.empty());
 
     /**
      * The offsets of a partition and of its copy. They are read in the order of the components, so that {@code
@@ -37,6 +39,7 @@ record PartitionHistory(long accounted, long stable, long end, long firstEnd, Op
                 reading.stable(),
                 reading.log().end(),
                 reading.log().end(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -44,16 +47,20 @@ record PartitionHistory(long accounted, long stable, long end, long firstEnd, Op
     PartitionHistory advance(Reading reading) {
         long offset =
                 Math.max(accounted, Math.max(reading.copied(), reading.log().start()));
-        return new PartitionHistory(offset, reading.stable(), reading.log().end(), firstEnd, Optional.empty());
+        return new PartitionHistory(offset, reading.stable(), reading.log().end(), firstEnd, Optional.empty(), gapEnd);
     }
 
     /** Returns the history once the offsets up to the end are known to hold no record. */
     PartitionHistory advanceToEnd() {
-        return new PartitionHistory(end, stable, end, firstEnd, gapSince);
+        return new PartitionHistory(end, stable, end, firstEnd, gapSince, gapEnd);
+    }
+
+    PartitionHistory withGapEnd(Optional<Long> offset) {
+        return new PartitionHistory(accounted, stable, end, firstEnd, gapSince, offset);
     }
 
     PartitionHistory suspectGap(Reading reading, Instant now) {
         return new PartitionHistory(
-                accounted, stable, reading.log().end(), firstEnd, gapSince.or(() -> Optional.of(now)));
+                accounted, stable, reading.log().end(), firstEnd, gapSince.or(() -> Optional.of(now)), gapEnd);
     }
 }

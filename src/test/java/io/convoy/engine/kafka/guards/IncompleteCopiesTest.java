@@ -242,6 +242,23 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
     }
 
     @Test
+    void aGapOfTheInitialCopyIsClearedWhenAllGroupsHavePassedIt() {
+        skipRecordsUpToOneThousand("mirror-topics");
+        orders.committedOffset = 999;
+        assertObjections("topic:orders");
+
+        orders.committedOffset = 1000;
+        assertThat(at("stop-consumers").listObjections(proof())).isEmpty();
+    }
+
+    @Test
+    void aLaterGapStaysBecauseReadersMayHaveMoved() {
+        skipRecordsUpToOneThousand("follow-groups");
+        orders.committedOffset = 1500;
+        assertObjections("topic:orders");
+    }
+
+    @Test
     void oldRecordsMayExpireDuringTheInitialCopy() {
         Topic large = source.createTopic("large", BROKERS);
         large.endOffset = 9000;
@@ -352,6 +369,14 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
         orders.endOffset = 1_000_000;
         copy(orders);
         orders.endOffset++;
+    }
+
+    private void skipRecordsUpToOneThousand(String stepName) {
+        pollAt(stepName);
+        orders.endOffset = 1500;
+        orders.startOffset = 1000;
+        copy(orders);
+        pollAt(stepName);
     }
 
     private void pollInitialCopyForTwoDays() {
