@@ -18,6 +18,7 @@ final class InMemoryAmendments {
 
     private final List<Amendment> amendments = new ArrayList<>();
     private final Map<Digest, ChangePlan> plans = new HashMap<>();
+    private Optional<AmendmentStore.EntryRequest> request = Optional.empty();
 
     Optional<ChangePlan> findPlan(Run run) {
         return Optional.ofNullable(plans.get(run.planDigest()));
@@ -46,6 +47,14 @@ final class InMemoryAmendments {
     }
 
     Optional<AmendmentStore.EntryRequest> findRequest(RunId run) {
-        return Optional.empty();
+        return request;
+    }
+
+    void saveRequest(RunId run, AmendmentStore.EntryRequest saved) {
+        request = Optional.of(saved);
+    }
+
+    void deleteRequest(RunId run, AmendmentStore.EntryRequest deleted) {
+        request = request.filter(stored -> !stored.equals(deleted));
     }
 }

@@ -15,6 +15,7 @@ import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.plan.model.TwoClusterStep.FoundCluster;
+import io.convoy.migration.provision.AddressConflicts;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ final class KafkaReplanner implements Replanner {
             entry.listDatacenters().stream()
                     .filter(entry::hasUncheckedNodes)
                     .forEach(datacenter -> amendSeparateCluster(datacenter, plan, entry));
+            new WorkerAmender(plan, entry, new AddressConflicts(resolver)).amend();
             return;
         }
         LiveCluster cluster = connections.getCluster(entry.stored());

@@ -36,11 +36,8 @@ public final class AccessAdmin {
 
     public AccessRules readRules() {
         List<String> unsupported = new ArrayList<>();
-        Map<ClientQuotaEntity, Map<String, Double>> quotas = readIfSupported(
-                AccessRules.QUOTAS,
-                unsupported,
-                () -> awaiter.await(
-                        admin.describeClientQuotas(ClientQuotaFilter.all()).entities(), "asking for quotas"));
+        Map<ClientQuotaEntity, Map<String, Double>> quotas =
+                readIfSupported(AccessRules.QUOTAS, unsupported, this::readQuotas);
         Set<String> users = readIfSupported(
                         AccessRules.USERS,
                         unsupported,
@@ -63,6 +60,10 @@ public final class AccessAdmin {
             }
             throw e;
         }
+    }
+
+    Map<ClientQuotaEntity, Map<String, Double>> readQuotas() {
+        return awaiter.await(admin.describeClientQuotas(ClientQuotaFilter.all()).entities(), "asking for quotas");
     }
 
     private Optional<Set<AclBinding>> readAcls() {

@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.planning;
 
+import io.convoy.common.base.ByteSize;
+import io.convoy.common.base.DurationText;
 import io.convoy.engine.kafka.measurements.MeasurementSteps;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.GroupState;
@@ -21,6 +23,7 @@ import io.convoy.migration.plan.model.TwoClusterStep.ReadThere;
 import io.convoy.migration.plan.model.TwoClusterStep.TranslateGroups;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +101,8 @@ public final class MirrorMakerPlanBuilder {
         findings.addAll(TwoClusterFindings.forMirrorMaker(migration));
         findings.addAll(CompressionFindings.of(migration));
         timestampFinding().ifPresent(findings::add);
+        retentionFinding().ifPresent(findings::add);
+        findings.addAll(workers.throttleFindings());
         findings.addAll(migration.isIntoExisting() ? workers.findingsForOwnMachines() : workers.findings());
         workers.findShortTombstoneRetention(migration.topics()).ifPresent(findings::add);
         if (!mirror.listRequiredSecrets().isEmpty()) {
@@ -176,6 +181,21 @@ public final class MirrorMakerPlanBuilder {
                         Optional.of(mirror.prefix()));
     }
 
+    /** A segment expires by its latest timestamp, and MirrorMaker's transaction markers have the time of the copy. */
+    private Optional<Finding> retentionFinding() {
+        return migration.topics().stream()
+                .flatMap(topic -> topic.findRetention().stream())
+                .max(Comparator.naturalOrder())
+                .map(
+                        longest -> new Finding(
+                                Severity.WARNING,
+                                "retention",
+                                "Copies restart their retention, so records stay in " + target
+                                        + " for up to twice retention.ms. That lasts for up to "
+                                        + DurationText.format(longest) + " after the first copy.",
+                                "Provide up to twice the disk space for these topics. Where records have a deadline for deletion, use kafka-delete-records.sh after the move."));
+    }
+
     private Optional<Finding> timestampFinding() {
         List<String> topics = migration.topics().stream()
                 .filter(topic -> "LogAppendTime".equals(topic.settings().get(TIMESTAMP_TYPE)))
@@ -207,7 +227,11 @@ public final class MirrorMakerPlanBuilder {
                                 "mirror",
                                 "mirror-topics",
                                 "Wait until nearly all records are copied",
-                                new MirrorTopics(source, target, MAX_LAG_RECORDS),
+                                new MirrorTopics(
+                                        source,
+                                        target,
+                                        MAX_LAG_RECORDS,
+                                        mirror.findThrottle().map(ByteSize::bytes)),
                                 workers.estimateCopyTime())
                         .withReason("Consumers that move earlier would find fewer records than they have already read.")
                         .notUndone("This step changes nothing."),

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.twoclusters;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.connection.AccessAdmin;
 import io.convoy.engine.kafka.connection.AccessRules;
+import io.convoy.engine.kafka.connection.MirrorQuotas;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.twoclusters.AccessEntry.Acl;
 import io.convoy.engine.kafka.twoclusters.AccessEntry.Quota;
@@ -100,7 +101,7 @@ public final class AccessDiff {
     public static AccessDiff of(AccessRules source, AccessRules destination, StepContext context) {
         AccessRules required = ExistingTarget.of(context.cluster())
                 .map(target -> TenantAcls.translateRules(source, destination, target, context.notes()))
-                .orElse(source);
+                .orElseGet(() -> new MirrorQuotas(MigrationNodes.of(context.cluster())).removeFrom(source));
         AccessDiff diff = new AccessDiff(required, destination, context);
         context.notes().putMeasurement("kafka/access", diff.toMeasurement(context.now()));
         return diff;

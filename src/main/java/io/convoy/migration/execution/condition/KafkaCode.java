@@ -98,6 +98,11 @@ public enum KafkaCode implements ConditionCode {
             "Wait for the mirror",
             "The workers restart with new settings, and the copy then continues by itself."),
 
+    MIRROR_THROTTLE_FAILED(
+            Effect.WARN,
+            Concern.SCHEDULE,
+            "Check the mirror's throttle",
+            "The workers keep their previous rate. A throttle needs Kafka 2.6 or later in the source, and the right AlterConfigs on that cluster."),
     MIRROR_UNHEALTHY(
             Effect.CLOSE_GATE,
             Concern.CLIENTS_AND_DATA,

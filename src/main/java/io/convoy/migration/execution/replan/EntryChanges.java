@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 public final class EntryChanges {
 
     private static final Pattern AMENDABLE_TARGET = Pattern.compile(
-            "target\\.(waivers.*|provisioner|principals.*|topicSettings.*|replicationFactor|cutover\\.(webhook|secret)|access(?!\\.kubernetes).*|services\\..+\\.(url|newUrl|credentials))",
+            "target\\.(waivers.*|provisioner|principals.*|topicSettings.*|replicationFactor|mirrorWorkers|workers.*|cutover\\.(webhook|secret)|access(?!\\.kubernetes).*|services\\..+\\.(url|newUrl|credentials))",
             Pattern.DOTALL);
 
     private EntryChanges() {}

@@ -133,7 +133,9 @@ public final class PlanEditor {
             Optional<Step> undo = isRollback() && index > current
                     ? old.undo().step()
                     : old.undo().step().map(edit);
-            String title = apply instanceof RetireNodes retire && !apply.equals(old.apply())
+            String title = apply instanceof RetireNodes retire
+                            && !apply.equals(old.apply())
+                            && !retire.software().equals("mirror-maker")
                     ? (retire.keepData().isPresent() ? "Stop the nodes of " : "Stop and delete the nodes of ")
                             + retire.datacenter()
                     : old.title();

@@ -208,7 +208,7 @@ public class RunLedger {
         if (upcomingStep.workToWindDown() != WorkInFlight.NONE) {
             LegacyWindDownNotes.remove(runNotes, plannedStep.id());
         }
-        if (RunTuner.hasThrottledCopy(context.plan())) {
+        if (RunTuner.hasThrottledCopy(context.plan()) && RunTuner.followsWindows(context.plan())) {
             Tuning.update(runNotes, Tuning.Source.WINDOW, policies.findWindowThrottle(run, now));
         }
         Optional<StepOverride> override = StepOverride.find(

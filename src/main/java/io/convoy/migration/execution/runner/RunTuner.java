@@ -179,7 +179,8 @@ public class RunTuner {
         if (ofOperator.isPresent()) {
             return new RunThrottle(ofOperator, "operator", planned, longestFreeze);
         }
-        Optional<Long> ofWindow = policies.findWindowThrottle(run, clock.instant());
+        Optional<Long> ofWindow =
+                policies.findWindowThrottle(run, clock.instant()).filter(rate -> followsWindows(plan));
         return new RunThrottle(
                 ofWindow.or(() -> planned), ofWindow.isPresent() ? "window" : "plan", planned, longestFreeze);
     }
@@ -192,8 +193,8 @@ public class RunTuner {
         ChangePlan plan = plans.requirePlan(run);
         if (!canBeTuned(plan)) {
             throw Refusal.conflict("The run of " + run.cluster()
-                    + " has no throttle: Convoy limits only its own rebuilds and partition moves."
-                    + " Limit MirrorMaker with a consumer_byte_rate quota, and K8ssandra's standard rebuild"
+                    + " has no throttle: Convoy limits only its own rebuilds, partition moves and MirrorMaker."
+                    + " Limit K8ssandra's standard rebuild"
                     + " with 'nodetool setinterdcstreamthroughput'");
         }
         return plan;
@@ -202,6 +203,11 @@ public class RunTuner {
     /** A simulated run accepts a throttle too, so that operators can practise. */
     private static boolean canBeTuned(ChangePlan plan) {
         return hasThrottledCopy(plan) || plan.strategy().equals(SimulatedClusters.STRATEGY);
+    }
+
+    /** Moved consumers depend on MirrorMaker, so a rate that a window sets for the whole fleet does not apply to it. */
+    static boolean followsWindows(ChangePlan plan) {
+        return !plan.outline().has(StepTrait.Flag.RELIES_ON_MIRROR);
     }
 
     static boolean hasThrottledCopy(ChangePlan plan) {

@@ -94,14 +94,11 @@ public final class TargetKeys implements PlanCheck {
                     .used(IF_REPLACING, CASSANDRA)
                     .otherwise(NO_CUTOVER, SET_REPLACES),
             TargetKey.of("throttle", target -> target.throttle().isPresent())
-                    .used(ALWAYS, CASSANDRA, SHARED)
+                    .used(ALWAYS, CASSANDRA, SHARED, MIRROR_MAKER)
                     .used(IF_CONSISTENT_REBUILD, K8SSANDRA)
                     .otherwise(
-                            "Convoy does not limit the rate of MirrorMaker or of a standard rebuild, and drain-out"
-                                    + " copies nothing.",
-                            "Remove it. To limit MirrorMaker, give its user a consumer_byte_rate quota on the old"
-                                    + " brokers (kafka-configs.sh), above the rate at which clients write. To limit a"
-                                    + " rebuild, use 'rebuild: consistent'."),
+                            "Convoy does not limit the rate of a standard rebuild, and drain-out copies nothing.",
+                            "Remove it. To limit a rebuild, use 'rebuild: consistent'."),
             TargetKey.of(
                             "provisioner",
                             target -> target.provisioning().provisioner().isPresent())

@@ -33,6 +33,8 @@ import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 /** Carries out the admin client's changes, and returns the arguments for their results' constructors. */
 @SuppressWarnings("unchecked")
@@ -53,6 +55,11 @@ record AdminChanges(RecordCluster cluster, ClusterLink link) {
             case "incrementalAlterConfigs" ->
                 List.of(runEntries(
                         (Map<ConfigResource, Collection<AlterConfigOp>>) arguments[0], this::configureTopic));
+            case "alterClientQuotas" ->
+                List.of(runEntries(
+                        Maps.uniqueIndex(
+                                (Collection<ClientQuotaAlteration>) arguments[0], ClientQuotaAlteration::entity),
+                        this::alterQuota));
             case "createAcls" -> List.of(runEach((Collection<AclBinding>) arguments[0], this::addAcl));
             case "deleteAcls" ->
                 List.of(link.completeEach(sort((Collection<AclBindingFilter>) arguments[0]), this::removeAcls));
@@ -138,6 +145,13 @@ record AdminChanges(RecordCluster cluster, ClusterLink link) {
         offsets.forEach((partition, offset) -> group.commit(cluster.getLog(partition).id, offset.offset()));
         link.acknowledge("commits " + Maps.transformValues(offsets, OffsetAndMetadata::offset) + " for " + name);
         return Maps.transformValues(offsets, offset -> Errors.NONE);
+    }
+
+    private void alterQuota(ClientQuotaEntity entity, ClientQuotaAlteration change) {
+        Map<String, Double> values = new TreeMap<>(cluster.quotas.getOrDefault(entity, Map.of()));
+        change.ops().forEach(op -> values.compute(op.key(), (key, old) -> op.value()));
+        cluster.quotas.compute(entity, (key, old) -> values.isEmpty() ? null : values);
+        link.acknowledge("limits " + entity.entries().get(ClientQuotaEntity.CLIENT_ID) + " to " + values);
     }
 
     private <K, V> Map<K, ?> runEntries(Map<K, V> request, BiConsumer<K, V> change) {

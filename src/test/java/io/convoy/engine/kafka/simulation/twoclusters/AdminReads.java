@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,7 +100,8 @@ record AdminReads(RecordCluster cluster, ClusterLink link) {
                                         .toList(),
                         key -> listCommits(key.idValue)));
             case "describeAcls" -> List.of(link.complete(() -> List.copyOf(cluster.authorizer.acls)));
-            case "listPartitionReassignments", "describeClientQuotas" -> List.of(link.complete(Map::of));
+            case "listPartitionReassignments" -> List.of(link.complete(Map::of));
+            case "describeClientQuotas" -> List.of(link.complete(() -> new LinkedHashMap<>(cluster.quotas)));
             case "describeUserScramCredentials" ->
                 List.of(link.complete(DescribeUserScramCredentialsResponseData::new));
             default -> throw new AssertionError("The simulation has no " + method);

@@ -109,17 +109,23 @@ record MoveOptions(String strategy, Chosen chosen) {
         return chosen.duration(MIRROR_LAG);
     }
 
-    Cluster createEntry() {
+    Cluster createEntry(int workers) {
         List<String> target = new ArrayList<>(List.of("strategy: " + strategy));
         if (isIntoExisting()) {
             target.add("existing: true, datacenters: [{name: new}]");
             target.add("access: {contactPoints: [\"" + DESTINATION_SUBNET + "1:9092\"]}");
             if (isMirrored()) {
-                target.add("workers: [{name: mirror-1, address: 127.48.3.1}]");
+                target.add("workers: "
+                        + IntStream.rangeClosed(1, workers)
+                                .mapToObj("{name: mirror-%d, address: 127.48.3.%1$d}"::formatted)
+                                .toList());
             }
         } else {
             target.add(
                     "datacenters: [{name: new, replaces: old, nodes: " + listNodes("new", DESTINATION_SUBNET) + "}]");
+            if (workers > 1) {
+                target.add("mirrorWorkers: " + workers);
+            }
         }
         Stream.of(ORDER_MATTERS, KEEP_OLD_DATA)
                 .filter(key -> !chosen.is(key, "none"))

@@ -56,6 +56,7 @@ final class ProtectionInvariants {
     void checkEnd(boolean hasSucceeded) {
         RecordCluster destination = estate.destination;
         require(estate.worker.findMachine().filter(Machine::isRunning).isEmpty(), "MirrorMaker still runs");
+        require((hasSucceeded ? destination : estate.source).quotas.isEmpty(), "MirrorMaker's quotas are left");
         require(estate.source.isRetired() == hasSucceeded, "the source is not as the run reports");
         require(
                 !estate.options.isIntoExisting() || destination.topics.containsKey(Estate.OTHER_TENANT),

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.simulation.twoclusters;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -11,6 +12,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 /** A KRaft cluster with records, groups and ACLs. It works while most of its brokers run, and replicates at once. */
 final class RecordCluster {
@@ -22,6 +24,7 @@ final class RecordCluster {
     final Map<String, RecordTopic> topics = new TreeMap<>();
     final Map<String, ConsumerGroup> groups = new TreeMap<>();
     final Map<String, Long> transactionalIds = new TreeMap<>();
+    final Map<ClientQuotaEntity, Map<String, Double>> quotas = new LinkedHashMap<>();
     final Authorizer authorizer = new Authorizer();
 
     /** The time for which Convoy cannot reach this cluster, although its clients can. */

@@ -47,7 +47,7 @@ final class TwoKafkaWorld implements World {
 
     private final Beans beans = LongMove.createBeans("io.convoy.engine.kafka");
     private final ConvoyLink link = beans.get(ConvoyLink.class);
-    private final Estate estate;
+    final Estate estate;
     private final Machines machines;
     private final RecordInvariants records;
     private final ProtectionInvariants protection;
@@ -67,7 +67,7 @@ final class TwoKafkaWorld implements World {
         protection = new ProtectionInvariants(estate);
         workload = new Workload(estate, records, new Random(seeds.nextLong()));
         ownersRandom = new Random(seeds.nextLong());
-        cluster = options.createEntry();
+        cluster = options.createEntry(1);
         connect();
         Planner planner = (Planner) StandIns.call(
                 beans.get(beans.findType("TwoClusterPlanners")),
@@ -132,7 +132,11 @@ final class TwoKafkaWorld implements World {
 
     @Override
     public List<Fault> listScriptedFaults() {
-        return new ClientFaults(estate, workload, requireNonNull(owners)).listScripted();
+        return Stream.of(
+                        new ClientFaults(estate, workload, requireNonNull(owners)).listScripted(),
+                        new WorkerChanges(estate.options, beans).list())
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override
