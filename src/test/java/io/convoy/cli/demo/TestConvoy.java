@@ -51,6 +51,12 @@ final class TestConvoy implements AutoCloseable {
         return server.client();
     }
 
+    Duration readCpuTime() {
+        return ProcessHandle.of(server.pid())
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElseThrow();
+    }
+
     URI url() {
         return server.url();
     }

@@ -10,24 +10,31 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Forwards one loopback port to another, and delays the bytes in each direction without limiting their rate. */
-final class DelayingProxy implements AutoCloseable {
+public final class DelayingProxy implements AutoCloseable {
     private final ServerSocket server;
     private final Duration delay;
+    private final AtomicInteger connections = new AtomicInteger();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    DelayingProxy(String address, int port, int targetPort, Duration roundTrip) throws IOException {
+    public DelayingProxy(String address, int port, int targetPort, Duration roundTrip) throws IOException {
         server = new ServerSocket(port, 50, InetAddress.getByName(address));
         delay = roundTrip.dividedBy(2);
         var unused = threads.submit(() -> {
             while (true) {
                 Socket client = server.accept();
+                connections.incrementAndGet();
                 Socket target = new Socket(address, targetPort);
                 forward(client, target);
                 forward(target, client);
             }
         });
+    }
+
+    public int countConnections() {
+        return connections.get();
     }
 
     private void forward(Socket from, Socket to) {
