@@ -99,8 +99,7 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                         .findAny()
                         .isPresent()
                 && target.isComplete()
-                && target.servers().stream().allMatch(server -> server.access() == PortState.OPEN)
-                && source.servers().stream()
+                && concat(source.servers(), target.servers()).stream()
                         .allMatch(server -> server.access() == PortState.OPEN
                                 || server.isUpForPeers().equals(Optional.of(false)));
         Connectivity mirror = isMirroring
