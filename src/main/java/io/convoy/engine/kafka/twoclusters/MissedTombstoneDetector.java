@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,10 @@ final class MissedTombstoneDetector {
 
     /** Updates the run's watermarks, and continues the comparisons unless the initial copy is still running. */
     Result detect(Map<String, TopicHistory> histories, boolean isInitialCopy) {
-        Watermarks previous = notes.find(KEY).orElseGet(() -> new Watermarks(now, Map.of(), Optional.empty()));
+        // A restored run may find copies whose history it has lost.
+        Watermarks previous = notes.find(KEY)
+                .orElseGet(() -> new Watermarks(
+                        RestoredRecord.existsIn(notes) ? Instant.EPOCH : now, Map.of(), Optional.empty()));
         unfinished = previous.unfinished();
         Predicate<TopicDefinition> isReleased = TopicOwnership.loadReleaseFilter(notes);
         for (TopicDefinition topic : reading.compactedTopics().values()) {
