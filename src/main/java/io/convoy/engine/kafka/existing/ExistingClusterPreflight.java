@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.connection.AccessRules;
 import io.convoy.engine.kafka.connection.ClientIdentities;
 import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.OffsetsRetention;
 import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.InternalTopics;
@@ -97,7 +98,21 @@ public final class ExistingClusterPreflight {
         ClientIdentities foreign = checkIdentities(moved);
         checkReservedPrefixes(foreign);
         checkAccess(topics, moved, foreign);
+        checkOffsetsRetention();
         return new Result(findings, foreign);
+    }
+
+    private void checkOffsetsRetention() {
+        long minutes = OffsetsRetention.readMinutes(destination);
+        long sourceMinutes = OffsetsRetention.readMinutes(source);
+        if (minutes < sourceMinutes) {
+            findings.add(new Finding(
+                    Finding.Severity.WARNING,
+                    OffsetsRetention.KEY,
+                    "It is " + minutes + " in " + step.destination() + " and " + sourceMinutes + " in " + step.source()
+                            + ". After the move, a group that pauses for longer loses its offsets, and may skip records.",
+                    "Have the destination's owner raise it, or give such consumers auto.offset.reset=earliest."));
+        }
     }
 
     private boolean isMirrored() {

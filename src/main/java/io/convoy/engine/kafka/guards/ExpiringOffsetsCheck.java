@@ -1,9 +1,8 @@
 package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.OffsetsRetention;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
-import io.convoy.engine.kafka.connection.UnreachableKafkaException;
-import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.offsets.IdleMovedGroups;
 import io.convoy.engine.kafka.twoclusters.GroupWaivers;
 import io.convoy.inventory.model.ExistingTarget;
@@ -16,7 +15,6 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,8 +24,6 @@ import java.util.Optional;
 @Singleton
 final class ExpiringOffsetsCheck implements StepPrecondition {
 
-    private static final String RETENTION = "offsets.retention.minutes";
-    static final long DEFAULT_MINUTES = Duration.ofDays(7).toMinutes();
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
     private final KafkaConnections connections;
@@ -50,43 +46,22 @@ final class ExpiringOffsetsCheck implements StepPrecondition {
 
     private Optional<Outcome> checkGroups(TwoClusterRun run, StepContext context) {
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, run.destination());
-        long minutes = readRetentionMinutes(destination);
-        long sourceMinutes = readRetentionMinutes(connections.getTopicAdminForSide(context, run.source()));
+        long minutes = OffsetsRetention.readMinutes(destination);
+        long sourceMinutes = OffsetsRetention.readMinutes(connections.getTopicAdminForSide(context, run.source()));
         if (minutes >= sourceMinutes) {
             return Optional.empty();
         }
         return StepObjections.raise(
                 KafkaCode.GROUPS_NOT_READY,
                 context,
-                "The offsets of idle groups may expire after the run, because " + RETENTION + " is " + minutes + " in "
+                "The offsets of idle groups may expire after the run, because " + OffsetsRetention.KEY + " is "
+                        + minutes + " in "
                         + run.destination() + " and " + sourceMinutes + " in " + run.source()
                         + ". Let the groups read, or raise the setting",
                 new IdleMovedGroups(destination, context)
                         .listNames().stream()
-                                .map(group -> GroupWaivers.toObjection(
-                                        group, "has not committed in " + run.destination() + " since it was moved"))
+                                .map(group -> GroupWaivers.toObjection(group, "is idle in " + run.destination()))
                                 .toList(),
                 POLL_INTERVAL);
-    }
-
-    /** Kafka's default is assumed if a managed service, or a lack of rights, hides the setting. */
-    static long readRetentionMinutes(TopicAndGroupAdmin cluster) {
-        List<BrokerId> brokers = cluster.readLiveBrokers().ids().stream()
-                .limit(1)
-                .map(BrokerId::new)
-                .toList();
-        try {
-            return cluster.readBrokerConfigs(brokers).values().stream()
-                    .map(broker -> broker.runtime().effective().getOrDefault(RETENTION, ""))
-                    .filter(value -> !value.isEmpty())
-                    .mapToLong(Long::parseLong)
-                    .min()
-                    .orElse(DEFAULT_MINUTES);
-        } catch (UnreachableKafkaException e) {
-            if (e.isRefusal()) {
-                return DEFAULT_MINUTES;
-            }
-            throw e;
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.OffsetsRetention;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.offsets.IdleMovedGroups;
 import io.convoy.migration.execution.guard.BackgroundTask;
@@ -100,10 +101,10 @@ final class MovedOffsetTask implements BackgroundTask, ClientGateProof {
 
     private boolean expiresSooner(TopicAndGroupAdmin destination, Position position, StepContext context) {
         String source = TwoClusterRun.of(position.plan()).orElseThrow().source();
-        return ExpiringOffsetsCheck.readRetentionMinutes(destination)
+        return OffsetsRetention.readMinutes(destination)
                 < (ClusterTeardownCheck.hasProof(source, context.notes())
-                        ? ExpiringOffsetsCheck.DEFAULT_MINUTES
-                        : ExpiringOffsetsCheck.readRetentionMinutes(connections.getTopicAdminForSide(context, source)));
+                        ? OffsetsRetention.DEFAULT_MINUTES
+                        : OffsetsRetention.readMinutes(connections.getTopicAdminForSide(context, source)));
     }
 
     private static void recordSuccess(StepContext context) {

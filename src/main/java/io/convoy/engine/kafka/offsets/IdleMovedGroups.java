@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.run.StepContext;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -21,16 +22,35 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
 
     private static final Logger LOG = Logger.getLogger(IdleMovedGroups.class);
 
-    /** Lists those that still have the offsets that Convoy gave them. */
+    /** Lists them without the standalone consumers that commit, and with the groups whose offsets are yet to be restored. */
     public Set<String> listNames() {
-        Map<String, Map<PartitionId, OffsetAndMetadata>> idle = readOffsets();
-        idle.entrySet().removeIf(group -> !hasGivenOffsets(group.getKey(), group.getValue()));
-        return idle.keySet();
+        List<GroupState> groups = destination.listConsumerGroups();
+        Set<String> names = GivenOffsets.listIn(context.notes()).stream()
+                .map(GivenOffsets::group)
+                .filter(this::isMoved)
+                .collect(Collectors.toCollection(TreeSet::new));
+        groups.stream()
+                .filter(group -> group.hasMembers() || !group.committed().isEmpty())
+                .map(GroupState::name)
+                .forEach(names::remove);
+        readIdle(groups).forEach((name, group) -> {
+            if (!group.isStandalone() || isUnchanged(name, group)) {
+                names.add(name);
+            }
+        });
+        return names;
     }
 
-    private boolean hasGivenOffsets(String group, Map<PartitionId, OffsetAndMetadata> offsets) {
+    private boolean isMoved(String group) {
+        return MovedGroup.find(context.notes(), group)
+                .filter(MovedGroup::forward)
+                .isPresent();
+    }
+
+    private boolean isUnchanged(String name, GroupOffsetAdmin.Group group) {
         return !MovedGroup.hasCommittedSince(
-                MovedGroup.find(context.notes(), group).orElseThrow().given(), offsets);
+                        MovedGroup.find(context.notes(), name).orElseThrow().given(), group)
+                || GivenOffsets.areStored(context.notes(), name, group.offsets());
     }
 
     /**
@@ -38,17 +58,18 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
      * retention only in a group that never had a member. Any other expires once, and is then restored as such a group.
      */
     public void renewOffsets() {
-        Map<String, Map<PartitionId, OffsetAndMetadata>> idle = readOffsets();
-        Map<String, Map<PartitionId, OffsetAndMetadata>> unchanged = new TreeMap<>(idle);
-        unchanged
-                .entrySet()
-                .removeIf(group -> !hasGivenOffsets(group.getKey(), group.getValue())
-                        && !GivenOffsets.areStored(context.notes(), group.getKey(), group.getValue()));
+        Map<String, GroupOffsetAdmin.Group> idle = readIdle(destination.listConsumerGroups());
+        Map<String, Map<PartitionId, OffsetAndMetadata>> unchanged = new TreeMap<>();
+        idle.forEach((name, group) -> {
+            if (isUnchanged(name, group)) {
+                unchanged.put(name, group.offsets());
+            }
+        });
         destination.withAdmin(GroupOffsetAdmin::new).commit(unchanged).forEach(this::logRefusal);
         GivenOffsets.listIn(context.notes()).stream()
                 .filter(given -> !idle.containsKey(given.group()))
                 .forEach(given -> given.removeFrom(context.notes()));
-        idle.forEach((group, offsets) -> GivenOffsets.save(context.notes(), group, offsets));
+        idle.forEach((name, group) -> GivenOffsets.save(context.notes(), name, group.offsets()));
     }
 
     /**
@@ -58,9 +79,7 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
      */
     public void restoreExpiredOffsets(BooleanSupplier mayHaveExpired) {
         Map<String, GivenOffsets> given = GivenOffsets.listIn(context.notes()).stream()
-                .filter(note -> MovedGroup.find(context.notes(), note.group())
-                        .filter(MovedGroup::forward)
-                        .isPresent())
+                .filter(note -> isMoved(note.group()))
                 .collect(Collectors.toMap(GivenOffsets::group, note -> note));
         if (given.isEmpty()) {
             return;
@@ -77,25 +96,17 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
         }
     }
 
-    private Map<String, Map<PartitionId, OffsetAndMetadata>> readOffsets() {
-        Set<String> moved = destination.listConsumerGroups().stream()
+    private Map<String, GroupOffsetAdmin.Group> readIdle(List<GroupState> groups) {
+        Set<String> moved = groups.stream()
                 .filter(group -> !group.hasMembers() && !group.committed().isEmpty())
                 .map(GroupState::name)
-                .filter(name -> MovedGroup.find(context.notes(), name)
-                        .filter(MovedGroup::forward)
-                        .isPresent())
+                .filter(this::isMoved)
                 .collect(Collectors.toCollection(TreeSet::new));
-        Map<String, Map<PartitionId, OffsetAndMetadata>> idle = new TreeMap<>();
-        if (!moved.isEmpty()) {
-            destination
-                    .withAdmin(GroupOffsetAdmin::new)
-                    .read(moved, this::logRefusal)
-                    .forEach((name, group) -> {
-                        if (!group.isActive()) {
-                            idle.put(name, group.offsets());
-                        }
-                    });
-        }
+        Map<String, GroupOffsetAdmin.Group> idle = new TreeMap<>(
+                moved.isEmpty()
+                        ? Map.of()
+                        : destination.withAdmin(GroupOffsetAdmin::new).read(moved, this::logRefusal));
+        idle.values().removeIf(GroupOffsetAdmin.Group::isActive);
         return idle;
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.KafkaRig;
+import io.convoy.engine.kafka.connection.OffsetsRetention;
 import io.convoy.engine.kafka.connection.RoutedConnections;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.engine.kafka.partitions.AssignmentDecisions;
@@ -73,6 +74,8 @@ final class TwoKafkaWorld implements World {
                 beans.get(beans.findType("TwoClusterPlanners")),
                 options.isMirrored() ? "mirrorMakerPlanner" : "drainOutPlanner");
         plan = planner.createPlan("simulation", cluster);
+        estate.isWarnedOfOffsetsRetention =
+                plan.findings().stream().anyMatch(finding -> finding.subject().equals(OffsetsRetention.KEY));
         if (plan.isBlocked()) {
             throw new AssertionError("The plan is blocked: " + plan.findings());
         }
