@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.commons.lang3.exception.ExceptionUtils;
+import org.postgresql.util.PSQLException;
 
 /**
  * A failure of Convoy's own database that the statement did not cause, such as a full disk, a lost connection or a
@@ -19,12 +20,13 @@ public record DatabaseFailure(SQLException cause) {
 
     /**
      * The SQLSTATE prefixes that indicate a failure of the database rather than of the statement: connection exception
-     * (08), read-only transaction (25006), idle-in-transaction timeout (25P03), transaction rollback such as a deadlock
+     * (08), read-only transaction (25006), idle-in-transaction timeout (25P03), refused login (28),
+     * missing database (3D), transaction rollback such as a deadlock
      * (40), insufficient resources (53), operator intervention (57), system error (58) and internal error (XX), which
      * PostgreSQL also reports for a file that cannot grow.
      */
     private static final List<String> INFRASTRUCTURE_SQL_STATES =
-            List.of("08", "25006", "25P03", "40", "53", "57", "58", "XX");
+            List.of("08", "25006", "25P03", "28", "3D", "40", "53", "57", "58", "XX");
 
     private static final String DATA_EXCEPTION_SQL_STATE = "22";
 
@@ -90,7 +92,16 @@ public record DatabaseFailure(SQLException cause) {
      */
     private static boolean isInfrastructureFailure(SQLException failure) {
         String state = failure.getSQLState();
-        return state == null || INFRASTRUCTURE_SQL_STATES.stream().anyMatch(state::startsWith);
+        return state == null
+                || isFatal(failure)
+                || INFRASTRUCTURE_SQL_STATES.stream().anyMatch(state::startsWith);
+    }
+
+    /** A login that lacks the right to connect has the SQLSTATE of a forbidden statement, but ends the session. */
+    private static boolean isFatal(SQLException failure) {
+        return failure instanceof PSQLException postgres
+                && postgres.getServerErrorMessage() != null
+                && "FATAL".equals(postgres.getServerErrorMessage().getSeverity());
     }
 
     /** Returns the first line of the database's message. The remaining lines hold only a source location and a hint. */

@@ -112,6 +112,16 @@ public class TokenService {
         return findHolder(() -> store.findByIdOptional(text.id()).filter(row -> text.hasHash(row.hash)));
     }
 
+    /** Returns when a caller that remembers the token's holder must look it up again: when it expires, or its use is due to be recorded. */
+    @Transactional
+    public Instant findNextLookupTime(TokenText text) {
+        Instant latest = now().plus(LAST_USE_UPDATE_INTERVAL);
+        return store.findByIdOptional(text.id())
+                .map(row -> row.expiresAt)
+                .filter(latest::isAfter)
+                .orElse(latest);
+    }
+
     /**
      * Returns the holder of the token with the given hash. Sessions use this, because they store only the token's hash.
      */

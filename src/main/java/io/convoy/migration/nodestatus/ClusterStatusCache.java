@@ -1,109 +1,112 @@
 package io.convoy.migration.nodestatus;
 
 import io.convoy.common.base.ClusterName;
-import io.convoy.migration.schema.permits.PermissionChanged;
+import io.convoy.common.base.DaemonThreads;
+import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.event.TransactionPhase;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
 /**
- * Caches cluster statuses in this Convoy instance, so that many API clients cause no more database load than a single
- * client.
+ * Serves cluster statuses from memory. One thread does the database work for all clients:
  *
  * <ol>
- * <li>Every status that is read from the database is cached here.
- * <li>Up to 50 times a second, one query checks all cached clusters for changes.
- * <li>A changed status is read again and passed to the listeners that wait for it.
+ *   <li>It takes all requests that have arrived.
+ *   <li>One query tells whether anything was committed. If so, a second tells which requested statuses are outdated.
+ *   <li>It reloads these together, and answers the other requests from memory.
  * </ol>
  *
- * <p>When a migration starts to forbid schema changes (a schema freeze), the cached status shows this at once on the
- * same instance, and within tens of milliseconds on other instances.
+ * <p>The first query begins after its requests have arrived, so an answer reflects everything that any instance had
+ * committed before the request. This relies on no notification or clock. If the query fails, so do its requests.
  */
 @ApplicationScoped
 class ClusterStatusCache {
 
     private static final Logger LOG = Logger.getLogger(ClusterStatusCache.class);
 
-    /**
-     * The pause after each database query for status changes, as a multiple of that query's duration, which limits the
-     * load on a slow database. {@link #MAX_PAUSE_NANOS} caps the pause, so that waiting listeners are still notified
-     * promptly.
-     */
+    /** The pause after each check for listeners, as a multiple of its duration. */
     private static final int PAUSE_FACTOR = 10;
 
     private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
+    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(10);
+
+    private record Request(List<ClusterName> clusters, CompletableFuture<List<ClusterStatus>> answer) {}
 
     private final ClusterStatusEvaluator evaluator;
-    private final StatusChangeFeed feed;
+    private final StatusChangeReader changes;
     private final NodeStatusConfig config;
     private final Map<ClusterName, StatusCacheEntry> entries = new ConcurrentHashMap<>();
-    private long nextPollAt = System.nanoTime();
-    private long lastFullReadAt = System.nanoTime();
-    private long lastQueryNanos;
-    private long inventoryVersion = -1;
+    private final RequestBatches<Request> requests = new RequestBatches<>();
+    private final AtomicBoolean hasListeners = new AtomicBoolean();
+    private final Thread thread = DaemonThreads.named("status-cache").newThread(this::serveUntilStopped);
+    private volatile boolean isStopping;
+    private long listenersDueAt = System.nanoTime();
+    private long housekeepingAt = System.nanoTime();
+    private long lastCheckNanos;
 
-    ClusterStatusCache(ClusterStatusEvaluator evaluator, StatusChangeFeed feed, NodeStatusConfig config) {
+    ClusterStatusCache(ClusterStatusEvaluator evaluator, DataSource database, NodeStatusConfig config) {
         this.evaluator = evaluator;
-        this.feed = feed;
+        this.changes = new StatusChangeReader(database);
         this.config = config;
     }
 
-    /** Schedules the check for changed statuses, at the interval {@code config.feedEvery()}. */
-    void startPolling(@Observes StartupEvent event, ScheduledExecutorService executor) {
-        long intervalMillis = config.feedEvery().toMillis();
-        ScheduledFuture<?> unused = executor.scheduleWithFixedDelay(
-                this::pollForChanges, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+    void start(@Observes StartupEvent event) {
+        thread.start();
     }
 
-    void invalidate(@Observes(during = TransactionPhase.AFTER_COMPLETION) PermissionChanged event) {
-        findEntry(event.cluster()).ifPresent(StatusCacheEntry::invalidate);
+    void stop(@Observes ShutdownEvent event) {
+        isStopping = true;
+        thread.interrupt();
     }
 
-    /** Reads the clusters' statuses from the database and caches them. */
-    List<ClusterStatus> readThrough(Set<ClusterName> clusters) {
-        clusters.forEach(this::touchEntry);
-        return readIntoEntries(clusters);
+    /** Returns the clusters' stored statuses in their order. What depends on the future must not block. */
+    CompletableFuture<List<ClusterStatus>> read(List<ClusterName> clusters) {
+        Request request = new Request(clusters, new CompletableFuture<>());
+        requests.add(request);
+        if (isStopping) {
+            request.answer().cancel(false);
+        }
+        return request.answer();
     }
 
-    private List<ClusterStatus> readIntoEntries(Set<ClusterName> clusters) {
-        long readAt = System.nanoTime();
-        List<ClusterStatus> statuses = clusters.isEmpty() ? List.of() : evaluator.readStatuses(clusters);
-        statuses.forEach(status -> findEntry(status.cluster()).ifPresent(entry -> entry.publish(status, readAt)));
-        return statuses;
+    long accessVersion() {
+        return changes.accessVersion();
     }
 
-    /**
-     * Stores probe results in the database, and puts the resulting statuses into the existing cache entries, which
-     * saves reading them back.
-     */
+    /** Stores probe results, and puts the resulting statuses into the existing entries, which saves reading them back. */
     void writeThrough(List<ProbeResult> results) {
         long readAt = System.nanoTime();
-        evaluator.recordResults(results).forEach(status -> findEntry(status.cluster())
-                .filter(StatusCacheEntry::needsRefreshing)
-                .ifPresent(entry -> entry.publish(status, readAt)));
+        publish(evaluator.recordResults(results), readAt);
     }
 
-    private Optional<StatusCacheEntry> findEntry(ClusterName cluster) {
-        return Optional.ofNullable(entries.get(cluster));
+    private void publish(List<ClusterStatus> statuses, long readAt) {
+        statuses.forEach(status ->
+                Optional.ofNullable(entries.get(status.cluster())).ifPresent(entry -> entry.publish(status, readAt)));
     }
 
-    /**
-     * Finds or creates a cluster's cache entry and marks it as just requested, which prevents its eviction. Both happen
-     * atomically, so that no listener waits on an entry that is being evicted.
-     */
+    /** See {@link StatusCacheEntry#addListener}. */
+    Runnable addListener(ClusterName cluster, long knownVersion, Duration timeout, StatusListener listener) {
+        Runnable cancel = touchEntry(cluster).addListener(knownVersion, timeout, listener);
+        if (!hasListeners.getAndSet(true)) {
+            // The request wakes the thread.
+            var unused = read(List.of());
+        }
+        return cancel;
+    }
+
+    /** Finds or creates an entry and marks it as requested, atomically, so that no listener waits on an evicted entry. */
     private StatusCacheEntry touchEntry(ClusterName cluster) {
         return entries.compute(cluster, (name, existing) -> {
             StatusCacheEntry entry = existing == null ? new StatusCacheEntry() : existing;
@@ -112,85 +115,123 @@ class ClusterStatusCache {
         });
     }
 
-    /** Returns the cached status, or empty if the database must be queried. */
-    Optional<ClusterStatus> findCached(ClusterName cluster) {
-        return findEntry(cluster).flatMap(StatusCacheEntry::findIfValid).filter(evaluator::isFresh);
+    private void serveUntilStopped() {
+        try {
+            while (!isStopping) {
+                long housekeepingDueAt = housekeepingAt + HOUSEKEEPING_INTERVAL.toNanos();
+                serve(requests.take(hasListeners.get() ? listenersDueAt : housekeepingDueAt));
+                if (hasListeners.get() && System.nanoTime() - listenersDueAt >= 0) {
+                    serveListeners();
+                }
+                if (System.nanoTime() - housekeepingDueAt >= 0) {
+                    keepHouse();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            changes.disconnect();
+            requests.takeNow().forEach(request -> request.answer().cancel(false));
+        }
     }
 
-    /**
-     * Returns the first status whose version differs from {@code knownVersion}, or the current status when the timeout
-     * expires.
-     */
-    Uni<ClusterStatus> awaitChange(ClusterName cluster, long knownVersion, Duration timeout) {
-        return Uni.createFrom().deferred(() -> touchEntry(cluster).awaitChange(knownVersion, timeout));
-    }
-
-    /** Waits like {@link #awaitChange}, but with a callback. The returned action cancels the wait. */
-    Runnable addListener(ClusterName cluster, long knownVersion, Duration timeout, StatusListener listener) {
-        return touchEntry(cluster).addListener(knownVersion, timeout, listener);
-    }
-
-    private void pollForChanges() {
-        long startedAt = System.nanoTime();
-        if (entries.isEmpty() || startedAt - nextPollAt < 0) {
+    private void serve(List<Request> batch) {
+        if (batch.isEmpty()) {
             return;
         }
         try {
-            StatusChangeFeed.Snapshot stored = feed.poll();
-            long finishedAt = System.nanoTime();
-            // Base the pause before the next query on the shorter of the last two query durations, because a single
-            // slow query may only reflect a pause of this JVM.
-            long queryNanos = Math.min(finishedAt - startedAt, lastQueryNanos);
-            lastQueryNanos = finishedAt - startedAt;
-            nextPollAt = finishedAt + Math.min(MAX_PAUSE_NANOS, queryNanos * PAUSE_FACTOR);
-            clearIfInventoryChanged(stored.inventoryVersion());
-            refreshEntries(stored, startedAt);
-        } catch (RuntimeException e) {
-            // A debug log suffices: while this check fails, the cached statuses expire, so new requests query the
-            // database themselves and report its error.
-            LOG.debugf(e, "Convoy could not find out whether the status of clusters has changed; it tries again");
-            entries.values().forEach(entry -> entry.failExpiredWaiters(e));
-        }
-    }
-
-    /** Drops the cached statuses when the inventory changes, because clusters may have been removed. */
-    private void clearIfInventoryChanged(long version) {
-        if (version != inventoryVersion) {
-            entries.values().forEach(StatusCacheEntry::clearUnlessAwaited);
-            inventoryVersion = version;
-        }
-    }
-
-    /**
-     * Evicts idle entries, reloads the statuses that may be outdated, and marks the others as still valid. Unchanged
-     * statuses are also reloaded whenever half of {@code config.timeToLive()} has passed, because a reload counts as a
-     * client's request and so makes {@link StatusMonitor} keep probing the cluster.
-     */
-    private void refreshEntries(StatusChangeFeed.Snapshot stored, long startedAt) {
-        Duration idleTime = config.timeToLive();
-        boolean readsAll = startedAt - lastFullReadAt > idleTime.toNanos() / 2;
-        Set<ClusterName> outdated = new HashSet<>();
-        entries.forEach((cluster, entry) -> {
-            if (entry.isIdleFor(idleTime)) {
-                entries.computeIfPresent(cluster, (name, existing) -> existing.isIdleFor(idleTime) ? null : existing);
-            } else if (entry.needsRefreshing() && (readsAll || isOutdated(cluster, entry, stored))) {
-                outdated.add(cluster);
-            } else if (entry.needsRefreshing()) {
-                entry.confirmUnchangedAt(startedAt);
+            Map<ClusterName, StatusCacheEntry> requested = new HashMap<>();
+            batch.forEach(
+                    request -> request.clusters().forEach(name -> requested.computeIfAbsent(name, this::touchEntry)));
+            Map<ClusterName, ClusterStatus> statuses = findUnchanged(requested);
+            answer(batch, statuses);
+            if (statuses.size() < requested.size()) {
+                requested.keySet().removeAll(statuses.keySet());
+                reload(requested.keySet()).forEach(status -> statuses.put(status.cluster(), status));
+                answer(batch, statuses);
             }
-        });
-        readIntoEntries(outdated);
-        outdated.forEach(
-                cluster -> findEntry(cluster).ifPresent(entry -> entry.setChangeToken(stored.tokenOf(cluster))));
-        lastFullReadAt = readsAll ? startedAt : lastFullReadAt;
-        entries.values().stream()
-                .filter(StatusCacheEntry::hasWaiters)
-                .forEach(StatusCacheEntry::completeExpiredWaiters);
+        } catch (RuntimeException | Error e) {
+            // The thread must outlive any failure, because every later poll would hang.
+            batch.forEach(request -> request.answer().completeExceptionally(e));
+        }
     }
 
-    private boolean isOutdated(ClusterName cluster, StatusCacheEntry entry, StatusChangeFeed.Snapshot stored) {
-        return !entry.hasChangeToken(stored.tokenOf(cluster))
-                || entry.isMissingOr(stored::hasNewerProbe)
-                || entry.hasStaleAvailability(evaluator::isFresh);
+    private static void answer(List<Request> batch, Map<ClusterName, ClusterStatus> statuses) {
+        for (Request request : batch) {
+            if (statuses.keySet().containsAll(request.clusters())) {
+                request.answer()
+                        .complete(request.clusters().stream().map(statuses::get).toList());
+            }
+        }
+    }
+
+    private Map<ClusterName, ClusterStatus> findUnchanged(Map<ClusterName, StatusCacheEntry> requested) {
+        String commitToken = changes.readCommitToken();
+        List<ClusterName> unchecked = requested.entrySet().stream()
+                .filter(entry -> !entry.getValue().isCheckedAt(commitToken))
+                .map(Map.Entry::getKey)
+                .toList();
+        changes.readHeaders(unchecked)
+                .forEach(header -> touchEntry(header.getKey()).recordHeader(header.getValue(), commitToken));
+        Map<ClusterName, ClusterStatus> statuses = new HashMap<>();
+        requested.forEach(
+                (name, entry) -> entry.findIfValid(evaluator::isFresh).ifPresent(status -> statuses.put(name, status)));
+        return statuses;
+    }
+
+    private List<ClusterStatus> reload(Set<ClusterName> clusters) {
+        long readAt = System.nanoTime();
+        List<ClusterStatus> statuses = evaluator.readStatuses(clusters);
+        publish(statuses, readAt);
+        return statuses;
+    }
+
+    /** Requests the statuses for which listeners wait. A reload passes a changed one to them. */
+    private void serveListeners() {
+        // The flag is cleared before the entries are read, so that a listener that is added meanwhile sets it again.
+        hasListeners.set(false);
+        List<ClusterName> awaited = listClusters(StatusCacheEntry::hasWaiters);
+        if (awaited.isEmpty()) {
+            return;
+        }
+        hasListeners.set(true);
+        long startedAt = System.nanoTime();
+        Request request = new Request(awaited, new CompletableFuture<>());
+        serve(List.of(request));
+        var unused = request.answer().whenComplete((statuses, failure) -> awaited.stream()
+                .map(this::touchEntry)
+                .forEach(
+                        failure == null
+                                ? StatusCacheEntry::completeExpiredWaiters
+                                : entry -> entry.failExpiredWaiters(failure)));
+        long checkNanos = System.nanoTime() - startedAt;
+        // The shorter of two durations counts, because one slow check may only reflect a reload or a pause of this JVM.
+        long pause = Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * Math.min(checkNanos, lastCheckNanos));
+        lastCheckNanos = checkNanos;
+        listenersDueAt = System.nanoTime() + Math.max(config.feedEvery().toNanos(), pause);
+    }
+
+    /** Evicts idle entries, and stores which clusters were requested, so that {@link StatusMonitor} keeps probing them. */
+    private void keepHouse() {
+        Duration sinceLast = Duration.ofNanos(System.nanoTime() - housekeepingAt);
+        housekeepingAt = System.nanoTime();
+        entries.keySet()
+                .forEach(cluster -> entries.computeIfPresent(
+                        cluster, (name, entry) -> entry.isIdleFor(config.watchedAfterAsking()) ? null : entry));
+        if (entries.isEmpty()) {
+            changes.disconnect();
+        }
+        try {
+            evaluator.recordRequests(listClusters(entry -> !entry.isIdleFor(sinceLast)));
+        } catch (RuntimeException e) {
+            LOG.debug("The requested clusters could not be stored; they may be probed on demand", e);
+        }
+    }
+
+    private List<ClusterName> listClusters(Predicate<StatusCacheEntry> condition) {
+        return entries.entrySet().stream()
+                .filter(entry -> condition.test(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

@@ -2,7 +2,6 @@ package io.convoy.migration.nodestatus;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.database.WallTime;
-import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.nodestatus.StatusStore.StoredStatus;
 import io.convoy.migration.schema.permits.SchemaPermission;
 import io.convoy.migration.schema.permits.SchemaPermissions;
@@ -138,18 +137,11 @@ class ClusterStatusEvaluator {
                 stored.observation().simulated().orElse(false));
     }
 
-    /** Lists the clusters whose last observation is missing or older than its time to live. */
-    List<Cluster> listStale(List<Cluster> clusters) {
-        Instant now = now();
-        Set<ClusterName> fresh = store
-                .findAll(clusters.stream().map(Cluster::name).toList())
-                .stream()
-                .filter(status -> status.observation().isFresh(now, config.timeToLive()))
-                .map(StoredStatus::cluster)
-                .collect(Collectors.toSet());
-        return clusters.stream()
-                .filter(cluster -> !fresh.contains(cluster.name()))
-                .toList();
+    /** Records requests that were answered from memory. */
+    void recordRequests(List<ClusterName> clusters) {
+        if (!clusters.isEmpty()) {
+            store.saveRequestTime(clusters, now());
+        }
     }
 
     boolean isFresh(ClusterStatus status) {

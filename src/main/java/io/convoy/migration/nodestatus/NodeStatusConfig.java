@@ -20,14 +20,14 @@ interface NodeStatusConfig {
     Duration probeWait();
 
     /** An alias of {@code probe-wait}. */
-    @WithDefault("3s")
+    @WithDefault("12s")
     Duration firstLook();
 
     /** How long a cluster stays monitored after its status was last requested. */
     @WithDefault("5m")
     Duration watchedAfterAsking();
 
-    /** How often Convoy checks the database for changes to the status of requested clusters. */
+    /** How often Convoy checks the database for changes to the statuses for which long polls and streams wait. */
     @WithDefault("20ms")
     Duration feedEvery();
 

@@ -7,23 +7,15 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
-import org.jboss.logging.Logger;
+import java.util.stream.IntStream;
 
 /** Provides the status of a cluster's nodes, either immediately or as soon as it changes. */
 @ApplicationScoped
 public class NodeStatusService {
-
-    private static final Logger LOG = Logger.getLogger(NodeStatusService.class);
 
     private final ClusterStatusEvaluator evaluator;
     private final ClusterStatusCache cache;
@@ -41,59 +33,73 @@ public class NodeStatusService {
         this.config = config;
     }
 
-    /**
-     * Returns the current status. If the last observation is stale, this first waits for a new probe, at most for the
-     * few seconds that {@code config.probeWait()} specifies.
-     */
+    /** Returns the current status. If the last observation is stale, this waits for a probe, at most for {@code config.probeWait()}. */
     public ClusterStatus readCurrent(Cluster cluster) {
-        evaluator.listStale(List.of(cluster)).forEach(stale -> awaitProbes(probeRunner.probeNow(stale)));
-        return cache.readThrough(Set.of(cluster.name())).get(0);
+        return await(readCurrentAsync(cluster));
     }
 
-    /**
-     * Returns the current statuses of several clusters, in their order. The database is not queried if all are cached,
-     * and the probes of all stale ones are awaited together.
-     */
+    /** Returns the current statuses of several clusters, in their order. The probes of all stale ones are awaited together. */
     public List<ClusterStatus> readCurrent(List<Cluster> clusters) {
-        List<ClusterStatus> cached = clusters.stream()
-                .flatMap(cluster -> cache.findCached(cluster.name()).stream())
+        List<ClusterName> names = clusters.stream().map(Cluster::name).toList();
+        List<ClusterStatus> stored = await(cache.read(names));
+        List<Cluster> stale = IntStream.range(0, clusters.size())
+                .filter(index -> !isFresh(stored.get(index)))
+                .mapToObj(clusters::get)
                 .toList();
-        if (cached.size() == clusters.size()) {
-            return cached;
-        }
-        awaitProbes(probeRunner.probeInTurn(evaluator.listStale(clusters)));
-        Map<ClusterName, ClusterStatus> statuses =
-                cache.readThrough(clusters.stream().map(Cluster::name).collect(Collectors.toSet())).stream()
-                        .collect(Collectors.toMap(ClusterStatus::cluster, status -> status));
-        return clusters.stream()
-                .map(cluster -> Objects.requireNonNull(statuses.get(cluster.name())))
-                .toList();
+        return stale.isEmpty()
+                ? stored
+                : await(limitWait(probeRunner.probeInTurn(stale)).thenCompose(probed -> cache.read(names)));
     }
 
-    /** Returns the last known status without waiting. If it is stale, a probe starts in the background. */
+    /** Like {@link #readCurrent}, but blocks no thread. What depends on the future must not block either. */
+    public CompletableFuture<ClusterStatus> readCurrentAsync(Cluster cluster) {
+        return readStored(cluster.name())
+                .thenCompose(status -> isFresh(status)
+                        ? CompletableFuture.completedFuture(status)
+                        : limitWait(probeRunner.probeNow(cluster)).thenCompose(probed -> readStored(cluster.name())));
+    }
+
+    /** Returns the last known status without waiting for a probe. If it is stale, one starts in the background. */
     public ClusterStatus readLastKnown(Cluster cluster) {
-        ClusterStatus status = cache.readThrough(Set.of(cluster.name())).get(0);
-        if (!evaluator.isFresh(status)) {
+        ClusterStatus status = await(readStored(cluster.name()));
+        if (!isFresh(status)) {
             CompletableFuture<Void> unused = probeRunner.probeNow(cluster);
         }
         return status;
     }
 
-    private void awaitProbes(CompletableFuture<Void> probes) {
-        try {
-            probes.get(config.probeWait().toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            LOG.debugf("A cluster did not answer within %s; Convoy reports its last known state", config.probeWait());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("A status probe must not propagate its failures", e);
-        }
+    /** Returns the status with every freeze that was committed before this call. It starts no probe. */
+    public CompletableFuture<ClusterStatus> readStored(ClusterName cluster) {
+        return cache.read(List.of(cluster)).thenApply(statuses -> statuses.get(0));
     }
 
-    /** Returns what {@link #readCurrent} would return, provided that it is known without querying the database. */
-    public Optional<ClusterStatus> findCached(ClusterName cluster) {
-        return cache.findCached(cluster);
+    public boolean isFresh(ClusterStatus status) {
+        return evaluator.isFresh(status);
+    }
+
+    /**
+     * Returns a number that increases when a token, a user, the inventory or the program may have changed. After a status has
+     * been read, it covers all that was committed before the read began, so a poll needs no query of its own for its caller.
+     */
+    public long accessVersion() {
+        return cache.accessVersion();
+    }
+
+    /** Brings {@link #accessVersion} up to date without reading a status. */
+    public CompletableFuture<Long> readAccessVersion() {
+        return cache.read(List.of()).thenApply(none -> accessVersion());
+    }
+
+    private CompletableFuture<Void> limitWait(CompletableFuture<Void> probes) {
+        return probes.copy().completeOnTimeout(null, config.probeWait().toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static <T> T await(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     /**
@@ -101,17 +107,20 @@ public class NodeStatusService {
      * thread is blocked meanwhile.
      */
     public Uni<ClusterStatus> awaitChange(Cluster cluster, long knownVersion, Duration timeout) {
-        ClusterStatus status = timeout.isZero()
-                ? readCurrent(cluster)
-                : cache.findCached(cluster.name()).orElseGet(() -> readCurrent(cluster));
+        ClusterStatus status = readCurrent(cluster);
         return status.version() != knownVersion || timeout.isZero()
                 ? Uni.createFrom().item(status)
-                : cache.awaitChange(cluster.name(), knownVersion, timeout);
+                : listen(cluster.name(), knownVersion, timeout);
+    }
+
+    private Uni<ClusterStatus> listen(ClusterName cluster, long knownVersion, Duration timeout) {
+        return Uni.createFrom()
+                .emitter(emitter ->
+                        emitter.onTermination(addListener(cluster, knownVersion, timeout, StatusListener.of(emitter))));
     }
 
     /**
-     * Waits like {@link #awaitChange}, but with the lower overhead of a callback. The cluster's status must be cached,
-     * see {@link #findCached}.
+     * Waits like {@link #awaitChange}, but with the lower overhead of a callback. The caller must just have read the status.
      *
      * @return an action that cancels the wait
      */
@@ -125,7 +134,7 @@ public class NodeStatusService {
         AtomicLong lastVersion = new AtomicLong(initial.version());
         Multi<ClusterStatus> updates = Multi.createBy()
                 .repeating()
-                .uni(() -> cache.awaitChange(cluster.name(), lastVersion.get(), config.timeToLive())
+                .uni(() -> listen(cluster.name(), lastVersion.get(), config.timeToLive())
                         .onFailure()
                         .retry()
                         .indefinitely()

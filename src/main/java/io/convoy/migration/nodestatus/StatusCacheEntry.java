@@ -1,6 +1,6 @@
 package io.convoy.migration.nodestatus;
 
-import io.smallrye.mutiny.Uni;
+import io.convoy.migration.schema.permits.SchemaPermission;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatusCacheEntry {
 
-    /** How long the cached status stays valid after the database last confirmed it. */
-    private static final long CONFIRMATION_TTL_NANOS = Duration.ofSeconds(1).toNanos();
+    /** A refusal can end without a write, when the lease of a repair expires. */
+    private static final Duration MAX_REFUSAL_AGE = Duration.ofSeconds(5);
+
+    /** The retry delay of a refusal counts down to the next gap. */
+    private static final Duration MAX_COUNTDOWN_AGE = Duration.ofSeconds(1);
 
     private record Waiter(long knownVersion, long deadline, StatusListener listener) {
 
@@ -41,14 +44,24 @@ final class StatusCacheEntry {
         boolean isReplacedBy(CachedStatus candidate) {
             return status.version() <= candidate.status().version() || candidate.readAt() - cachedAt > 0;
         }
+
+        boolean isExpiredRefusal() {
+            SchemaPermission permission = status.schemaChanges();
+            return !permission.allowed()
+                    && System.nanoTime() - cachedAt
+                            > (permission.awaitsGap() ? MAX_COUNTDOWN_AGE : MAX_REFUSAL_AGE).toNanos();
+        }
     }
 
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     private volatile @Nullable CachedStatus cached;
-    private volatile long confirmedAt = System.nanoTime() - CONFIRMATION_TTL_NANOS;
-    private volatile long invalidatedAt = confirmedAt;
+
     private volatile long requestedAt = System.nanoTime();
-    private volatile String changeToken = "";
+
+    // Only the cache's thread uses the following fields.
+    private StatusChangeReader.StatusHeader header = new StatusChangeReader.StatusHeader(-1, Optional.empty(), "");
+    private String commitToken = "";
+    private long permissionChangedAt;
 
     /**
      * Caches a status that was read from the database, and passes it to each waiting listener whose last seen version
@@ -57,7 +70,7 @@ final class StatusCacheEntry {
     void publish(ClusterStatus status, long readAt) {
         ClusterStatus newest = storeIfNewer(new CachedStatus(status, readAt, System.nanoTime()))
                 .status();
-        confirmUnchangedAt(readAt);
+
         waiters.stream()
                 .filter(waiter -> waiter.isSatisfiedBy(newest))
                 .forEach(waiter -> completeWaiter(waiter, newest));
@@ -71,26 +84,31 @@ final class StatusCacheEntry {
         return newest;
     }
 
-    /** Records that the cached status still matched the database at the given {@code System.nanoTime()}. */
-    void confirmUnchangedAt(long nanoTime) {
-        confirmedAt = nanoTime;
+    boolean isCheckedAt(String token) {
+        return commitToken.equals(token);
     }
 
-    /** Marks the cached status as invalid until the database confirms it again. */
-    void invalidate() {
-        invalidatedAt = System.nanoTime();
+    /** Records a header that was read after the commit token. */
+    void recordHeader(StatusChangeReader.StatusHeader stored, String token) {
+        if (!stored.permissionToken().equals(header.permissionToken())) {
+            permissionChangedAt = System.nanoTime();
+        }
+        header = stored;
+        commitToken = token;
     }
 
-    /** Returns the cached status, or empty if the database must be queried. */
-    Optional<ClusterStatus> findIfValid() {
-        recordRequest();
-        CachedStatus latest = cached;
-        long lastConfirmedAt = confirmedAt;
-        return latest != null
-                        && lastConfirmedAt - invalidatedAt > 0
-                        && System.nanoTime() - lastConfirmedAt < CONFIRMATION_TTL_NANOS
-                ? Optional.of(latest.status())
-                : Optional.empty();
+    /** Returns the cached status, unless the last header or the passing of time has outdated it. */
+    Optional<ClusterStatus> findIfValid(Predicate<ClusterStatus> isFresh) {
+        return Optional.ofNullable(cached)
+                .filter(latest -> latest.readAt() - permissionChangedAt > 0 && !latest.isExpiredRefusal())
+                .map(CachedStatus::status)
+                .filter(status ->
+                        status.version() == header.version() && status.asOf().equals(header.asOf()))
+                .filter(status -> isFresh.test(status) || !reliesOnProbe(status));
+    }
+
+    private static boolean reliesOnProbe(ClusterStatus status) {
+        return status.schemaChanges().allowed() || status.nodes().stream().anyMatch(NodeStatus::fullyAvailable);
     }
 
     /**
@@ -107,21 +125,6 @@ final class StatusCacheEntry {
             completeWaiter(waiter, latest.status());
         }
         return () -> waiters.remove(waiter);
-    }
-
-    Uni<ClusterStatus> awaitChange(long knownVersion, Duration timeout) {
-        return Uni.createFrom()
-                .emitter(emitter -> emitter.onTermination(addListener(knownVersion, timeout, new StatusListener() {
-                    @Override
-                    public void onStatus(ClusterStatus status) {
-                        emitter.complete(status);
-                    }
-
-                    @Override
-                    public void onFailure(Throwable cause) {
-                        emitter.fail(cause);
-                    }
-                })));
     }
 
     /** Passes the current status to the waiters whose timeout has expired. */
@@ -164,46 +167,5 @@ final class StatusCacheEntry {
     /** Returns whether the entry has no waiters and has not been requested for the given time. */
     boolean isIdleFor(Duration idleTime) {
         return !hasWaiters() && System.nanoTime() - requestedAt > idleTime.toNanos();
-    }
-
-    /**
-     * Drops the cached status after an inventory change, because the cluster may have been removed. The status is kept
-     * while listeners wait on this entry, so that they still get a response.
-     */
-    void clearUnlessAwaited() {
-        if (!hasWaiters()) {
-            cached = null;
-        }
-    }
-
-    /** Returns whether there is a cached status to keep current or a waiter to notify. */
-    boolean needsRefreshing() {
-        return cached != null || hasWaiters();
-    }
-
-    /**
-     * Returns whether the cached status says that all nodes are available although the probe result behind it has
-     * expired.
-     */
-    boolean hasStaleAvailability(Predicate<ClusterStatus> isFresh) {
-        CachedStatus latest = cached;
-        return latest != null && latest.status().fullyAvailable() && !isFresh.test(latest.status());
-    }
-
-    boolean isMissingOr(Predicate<ClusterStatus> condition) {
-        CachedStatus latest = cached;
-        return latest == null || condition.test(latest.status());
-    }
-
-    /**
-     * Returns whether the token equals the one stored at the last refresh. The token is read from the database and
-     * changes whenever the cluster's status may have changed.
-     */
-    boolean hasChangeToken(String token) {
-        return changeToken.equals(token);
-    }
-
-    void setChangeToken(String token) {
-        changeToken = token;
     }
 }

@@ -33,6 +33,7 @@ class StatusProbeRunner {
     private final NodeStatusConfig config;
     private final UnfilledDatacenters unfilled;
     private final AbandonedRemovals removals;
+    private final UnfinishedMoves moves;
     private final KeyedTasks<ClusterName> tasks;
 
     /** The probes that wait for one of the {@code config.maxConcurrentProbes()} slots, in order. Guarded by {@code this}. */
@@ -47,9 +48,11 @@ class StatusProbeRunner {
             NodeStatusConfig config,
             UnfilledDatacenters unfilled,
             AbandonedRemovals removals,
+            UnfinishedMoves moves,
             KeyedTasksFactory tasksFactory) {
         this.unfilled = unfilled;
         this.removals = removals;
+        this.moves = moves;
         this.probes = probes;
         this.evaluator = evaluator;
         this.writer = writer;
@@ -122,13 +125,14 @@ class StatusProbeRunner {
     private ProbeResult runProbe(Cluster cluster, Instant startedAt, StatusProbe probe) {
         try {
             List<ObservedNode> nodes = probe.observeNodes(cluster);
+            boolean isMoving = !probe.isSimulation() && moves.includes(cluster.name());
             return new ProbeResult(
                     cluster,
                     startedAt,
-                    probe.isSimulation() ? nodes : unfilled.markUnfilled(cluster, nodes),
+                    isMoving ? unfilled.markUnfilled(cluster, nodes) : nodes,
                     Optional.empty(),
                     probe.isSimulation(),
-                    removals.findSchemaObstacle(cluster, probe));
+                    isMoving ? removals.findSchemaObstacle(cluster, probe) : Optional.empty());
         } catch (RuntimeException e) {
             LOG.debugf(e, "Convoy could not check cluster %s", cluster.name());
             return ProbeResult.failed(cluster, startedAt, String.valueOf(e.getMessage()));

@@ -5,18 +5,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Json;
 import io.convoy.common.database.Sql;
-import io.convoy.migration.schema.permits.SchemaPermissions;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 /**
@@ -47,9 +44,10 @@ class StatusStore {
             where cluster_status.cluster = new.cluster
             """;
 
-    private static final String CHANGE_TOKEN =
-            "select concat_ws(' ', (select sum(version) from cluster_status), (select version from inventory_version), ("
-                    + SchemaPermissions.CHANGE_TOKEN_SQL + "))";
+    private static final String SET_REQUEST_TIME = """
+            update cluster_status set asked_at = ?
+            where cluster in (select cluster from cluster_status where cluster = any (?) order by cluster for no key update)
+            """;
 
     private final Sql sql;
     private final ObjectMapper json;
@@ -91,9 +89,6 @@ class StatusStore {
         }
     }
 
-    /** The columns that show whether a cached status is outdated. */
-    record StatusHeader(long version, Optional<Instant> asOf) {}
-
     /** Returns the stored statuses of those clusters that have one. */
     List<StoredStatus> findAll(Collection<ClusterName> clusters) {
         return sql.query(SELECT, this::toStoredStatus, (Object) toNames(clusters));
@@ -121,19 +116,8 @@ class StatusStore {
                 toColumn(statuses, StoredStatus::requestedAt));
     }
 
-    /** Returns a token that changes with any status version, any schema freeze and the inventory. */
-    String readChangeToken() {
-        return sql.findFirst(CHANGE_TOKEN, row -> row.getString(1)).orElseThrow();
-    }
-
-    Map<ClusterName, StatusHeader> readHeaders() {
-        return sql
-                .query(
-                        "select cluster, version, as_of from cluster_status",
-                        row -> Map.entry(
-                                toName(row), new StatusHeader(row.getLong("version"), Sql.readInstant(row, "as_of"))))
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    void saveRequestTime(List<ClusterName> clusters, Instant now) {
+        sql.execute(SET_REQUEST_TIME, now, toNames(clusters));
     }
 
     /** Returns the clusters whose status was requested after the given time, least recently probed first. */

@@ -13,8 +13,11 @@ import io.convoy.cli.server.TestPostgres;
 import io.convoy.common.base.RunId;
 import io.convoy.lab.nodes.TestLab;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -172,6 +175,40 @@ class DatabaseTroubleIT {
                 .filteredOn(line -> line.startsWith("agroal_active_count"))
                 .singleElement(STRING)
                 .endsWith(" 2.0"));
+    }
+
+    @Test
+    @Order(5)
+    void anInstanceWhoseLoginIsRefusedNeverAnswersAPollFromMemory() throws Exception {
+        convoy.client().postBytes("/inventory/imports?format=yaml", """
+                {apiVersion: convoy/v1, kind: Inventory, fleet: polled, clusters: [{name: polled, kind: cassandra, version: 5.0.9,
+                  datacenters: [{name: old, provider: lab, region: loopback, racks: [{name: r1, nodes: 3}]}],
+                  target: {strategy: pretend,
+                    datacenters: [{name: new, replaces: old, provider: lab, region: loopback, racks: [{name: r1, nodes: 3}]}]}}]}
+                """.getBytes(StandardCharsets.UTF_8));
+        URI poll = convoy.client().resolveUrl("/clusters/polled/schema-changes");
+        given().get(poll).then().statusCode(200);
+
+        try (Connection connection = standby.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("alter role convoy nologin");
+            statement.execute("select pg_terminate_backend(pid) from pg_stat_activity where usename = 'convoy'");
+            statement.execute(
+                    "insert into operator_freeze values ('polled', 'repair', now() + interval '1 day', 'ann', now(), now())");
+            awaitThat("login refused", () -> {
+                int status = given().get(poll).statusCode();
+                assertThat(status).isIn(423, 503);
+                statement.execute("select pg_terminate_backend(pid) from pg_stat_activity where usename = 'convoy'");
+                return status == 503;
+            });
+            given().get(convoy.client().resolveUrl("/clusters/polled/status"))
+                    .then()
+                    .statusCode(503);
+            statement.execute("alter role convoy login");
+        }
+
+        awaitThat("answered again", () -> given().get(poll).statusCode() != 503);
+        given().get(poll).then().statusCode(423);
     }
 
     /** Once more where it went away again, or has lasted for a minute. */

@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DatabaseFailureTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"08006", "25006", "40P01", "53100", "53300", "57P01", "58030", "XX000"})
+    @ValueSource(
+            strings = {"08006", "25006", "28000", "28P01", "3D000", "40P01", "53100", "53300", "57P01", "58030", "XX000"
+            })
     void serverSideFailuresCountAsDatabaseFailures(String state) {
         SQLException failure = new SQLException("It cannot", state);
 

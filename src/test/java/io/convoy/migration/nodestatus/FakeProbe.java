@@ -28,6 +28,11 @@ public class FakeProbe implements StatusProbe {
     private final Map<ClusterName, ObservedNode> rebuildingNodes = new ConcurrentHashMap<>();
     private final Map<ClusterName, CountDownLatch> blockedClusters = new ConcurrentHashMap<>();
     private final Set<ClusterName> unreachableClusters = ConcurrentHashMap.newKeySet();
+    private final Map<ClusterName, Runnable> actions = new ConcurrentHashMap<>();
+
+    public void duringNextProbe(ClusterName cluster, Runnable action) {
+        actions.put(cluster, action);
+    }
 
     /** Reports from now on that the first node of {@code dc_new} is rebuilding. */
     public void startRebuild(ClusterName cluster, double progress) {
@@ -71,6 +76,7 @@ public class FakeProbe implements StatusProbe {
     @Override
     public List<ObservedNode> observeNodes(Cluster cluster) {
         awaitUnblocked(cluster.name());
+        Optional.ofNullable(actions.remove(cluster.name())).ifPresent(Runnable::run);
         if (!isFake(cluster) || unreachableClusters.contains(cluster.name())) {
             throw new IllegalStateException("connection refused");
         }

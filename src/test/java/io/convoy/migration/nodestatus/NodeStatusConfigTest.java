@@ -26,7 +26,7 @@ class NodeStatusConfigTest {
                 read(Map.of("CONVOY_NODE_STATUS_LOOKS_AT_ONCE", "5", "CONVOY_NODE_STATUS_MAX_CONCURRENT_PROBES", "9"));
 
         assertThat(config.maxConcurrentProbes()).isEqualTo(9);
-        assertThat(config.probeWait()).hasSeconds(3);
+        assertThat(config.probeWait()).hasSeconds(12);
     }
 
     private static NodeStatusConfig read(Map<String, String> environment) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.migration.schema.permits.SchemaPermission;
+import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ class StatusCacheEntryTest {
     @Test
     void aWaiterIsNotifiedOfTheNextVersionOnly() {
         shown.publish(version(7), System.nanoTime());
-        CompletableFuture<ClusterStatus> answer = shown.awaitChange(7, LONG).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> answer = awaitChange(7, LONG).subscribeAsCompletionStage();
 
         shown.publish(version(7), System.nanoTime());
         assertThat(answer).isNotDone();
@@ -33,15 +34,14 @@ class StatusCacheEntryTest {
     void aCallerWithAnOutdatedVersionIsAnsweredAtOnce() {
         shown.publish(version(8), System.nanoTime());
 
-        assertThat(shown.awaitChange(7, LONG).subscribeAsCompletionStage()).isCompletedWithValue(version(8));
+        assertThat(awaitChange(7, LONG).subscribeAsCompletionStage()).isCompletedWithValue(version(8));
     }
 
     @Test
     void aWaiterThatTimesOutGetsTheCurrentStatus() {
         shown.publish(version(7), System.nanoTime());
-        CompletableFuture<ClusterStatus> patient = shown.awaitChange(7, LONG).subscribeAsCompletionStage();
-        CompletableFuture<ClusterStatus> hasty =
-                shown.awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> patient = awaitChange(7, LONG).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> hasty = awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
 
         shown.completeExpiredWaiters();
 
@@ -51,40 +51,39 @@ class StatusCacheEntryTest {
 
     @Test
     void aCancelledWaiterIsRemoved() {
-        shown.awaitChange(7, LONG).subscribeAsCompletionStage().cancel(true);
+        awaitChange(7, LONG).subscribeAsCompletionStage().cancel(true);
 
         assertThat(shown.hasWaiters()).isFalse();
     }
 
     @Test
-    void anInvalidatedStatusIsNotServedUntilTheDatabaseHasBeenReadAgain() {
+    void aStatusThatWasReadBeforeAFreezeIsNotServedEvenIfItIsCachedLater() {
         long before = System.nanoTime();
+        storeHeader(7, "frozen");
         shown.publish(version(7), before);
-        assertThat(shown.findIfValid()).contains(version(7));
+        assertThat(shown.findIfValid(status -> true)).isEmpty();
 
-        shown.invalidate();
-        shown.confirmUnchangedAt(before);
-        assertThat(shown.findIfValid()).isEmpty();
-
-        shown.confirmUnchangedAt(System.nanoTime());
-        assertThat(shown.findIfValid()).contains(version(7));
+        shown.publish(version(7), System.nanoTime() + 1);
+        assertThat(shown.findIfValid(status -> true)).contains(version(7));
     }
 
     @Test
     void aLateOlderResponseDoesNotReplaceANewerOne() {
+        storeHeader(8, "open");
         long before = System.nanoTime();
         shown.publish(version(8), System.nanoTime());
         shown.publish(version(7), before);
 
-        assertThat(shown.findIfValid()).contains(version(8));
+        assertThat(shown.findIfValid(status -> true)).contains(version(8));
     }
 
     @Test
     void aRestoredDatabaseIsTrustedAlthoughItsVersionIsLower() {
+        storeHeader(7, "open");
         shown.publish(version(8), System.nanoTime());
         shown.publish(version(7), System.nanoTime() + 1);
 
-        assertThat(shown.findIfValid()).contains(version(7));
+        assertThat(shown.findIfValid(status -> true)).contains(version(7));
     }
 
     @Test
@@ -98,9 +97,8 @@ class StatusCacheEntryTest {
 
     @Test
     void aWaiterThatTimesOutGetsTheDatabaseFailure() {
-        CompletableFuture<ClusterStatus> patient = shown.awaitChange(7, LONG).subscribeAsCompletionStage();
-        CompletableFuture<ClusterStatus> hasty =
-                shown.awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> patient = awaitChange(7, LONG).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> hasty = awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
 
         shown.failExpiredWaiters(new IllegalStateException("The database is away"));
 
@@ -110,19 +108,30 @@ class StatusCacheEntryTest {
 
     @Test
     void anAllowedStatusThatWasNotCheckedRecentlyIsReloadedBeforeWaitersGetIt() {
+        storeHeader(7, "open");
         shown.publish(version(7), System.nanoTime());
 
-        assertThat(shown.hasStaleAvailability(status -> false)).isTrue();
-        assertThat(shown.hasStaleAvailability(status -> true)).isFalse();
+        assertThat(shown.findIfValid(status -> false)).isEmpty();
+        assertThat(shown.findIfValid(status -> true)).isPresent();
     }
 
     @Test
-    void anInventoryChangeForcesANewLookupOfTheCluster() {
+    void aVersionThatAnotherInstanceHasStoredOutdatesTheStatus() {
+        storeHeader(7, "open");
         shown.publish(version(7), System.nanoTime());
-        shown.clearUnlessAwaited();
+        storeHeader(8, "open");
 
-        assertThat(shown.findIfValid()).isEmpty();
-        assertThat(shown.needsRefreshing()).isFalse();
+        assertThat(shown.findIfValid(status -> true)).isEmpty();
+    }
+
+    private void storeHeader(long version, String token) {
+        shown.recordHeader(new StatusChangeReader.StatusHeader(version, Optional.empty(), token), "commit");
+    }
+
+    private Uni<ClusterStatus> awaitChange(long version, Duration timeout) {
+        return Uni.createFrom()
+                .emitter(emitter ->
+                        emitter.onTermination(shown.addListener(version, timeout, StatusListener.of(emitter))));
     }
 
     private static ClusterStatus version(long number) {

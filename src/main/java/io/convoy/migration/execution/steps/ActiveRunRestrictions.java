@@ -4,6 +4,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.notes.FreezeCycle;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
  */
 @ApplicationScoped
 class ActiveRunRestrictions implements RunRestrictions {
+
+    private static final List<NoteKey<FreezeCycle>> REPAIR_CYCLES =
+            List.of(FreezeCycle.keyOf(FreezeCycle.REPAIRS), FreezeCycle.keyOf(FreezeCycle.AFTERCARE));
 
     private final RunStore store;
     private final RunPlanSource plans;
@@ -48,11 +52,7 @@ class ActiveRunRestrictions implements RunRestrictions {
     }
 
     private Optional<Restriction> findRepair(ClusterName cluster) {
-        return notes
-                .listByCluster(
-                        cluster,
-                        List.of(FreezeCycle.keyOf(FreezeCycle.REPAIRS), FreezeCycle.keyOf(FreezeCycle.AFTERCARE)))
-                .stream()
+        return notes.listByCluster(cluster, REPAIR_CYCLES).stream()
                 .filter(cycle -> cycle.isLeasedAt(clock.instant()))
                 .findFirst()
                 .map(cycle -> new Restriction(
@@ -113,7 +113,7 @@ class ActiveRunRestrictions implements RunRestrictions {
     public List<ClusterName> listClustersWithRuns() {
         return Stream.concat(
                         store.listClustersWithActiveRun().stream(),
-                        notes.listClustersWith(FreezeCycle.keyOf(FreezeCycle.AFTERCARE)).stream())
+                        notes.listClustersWith(REPAIR_CYCLES, cycle -> cycle.isLeasedAt(clock.instant())).stream())
                 .toList();
     }
 }

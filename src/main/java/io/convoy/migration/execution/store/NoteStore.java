@@ -8,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Stores the notes of runs in PostgreSQL. A note is a record that a run keeps across its steps. */
@@ -39,17 +40,27 @@ public class NoteStore implements PanacheRepositoryBase<NoteRow, NoteRow.Key> {
                 .toList();
     }
 
-    /** Lists the clusters of which a run has the note, in the caller's transaction. */
-    public List<ClusterName> listClustersWith(NoteKey<?> key) {
+    /** Lists the clusters of which a run has one of the notes and that note meets the condition, in the caller's transaction. */
+    public <N extends Record> List<ClusterName> listClustersWith(List<NoteKey<N>> keys, Predicate<N> condition) {
         return getEntityManager()
                 .createQuery(
-                        "select r.cluster from RunRow r, NoteRow n where n.key.run = r.id and n.key.name = ?1",
-                        String.class)
-                .setParameter(1, key.text())
+                        "select r.cluster, n.note from RunRow r, NoteRow n where n.key.run = r.id and n.key.name in ?1",
+                        Object[].class)
+                .setParameter(1, keys.stream().map(NoteKey::text).toList())
                 .getResultList()
                 .stream()
-                .map(ClusterName::new)
+                .filter(row -> mayMeet(condition, (String) row[1], keys.get(0)))
+                .map(row -> new ClusterName((String) row[0]))
                 .toList();
+    }
+
+    /** An unreadable note counts, so that it affects only the later reads of its own cluster. */
+    private static <N extends Record> boolean mayMeet(Predicate<N> condition, String note, NoteKey<N> key) {
+        try {
+            return condition.test(JsonNotes.read(note, key.type()));
+        } catch (RuntimeException e) {
+            return true;
+        }
     }
 
     /** Writes the changes in the caller's transaction. */

@@ -142,6 +142,13 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 .toList();
     }
 
+    /** Lists the names of the clusters with an active or an abandoned run. */
+    public List<String> listClustersWithUnfinishedRun() {
+        return sql.query(
+                "select distinct cluster from run where state not in ('SUCCEEDED', 'ROLLED_BACK')",
+                row -> row.getString(1));
+    }
+
     public Optional<Run> findActiveRun(ClusterName cluster) {
         return find("cluster = ?1 and " + ACTIVE_CONDITION, cluster.value())
                 .firstResultOptional()

@@ -6,36 +6,15 @@ import io.convoy.common.database.Unreadable;
 import io.convoy.common.database.UnreadableRowSource;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Event;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Stores in PostgreSQL the schema freezes of migration runs, during which Cassandra refuses to drop or truncate tables.
- * Every method joins the caller's transaction. Each write fires {@code PermissionChanged}, because it may change
- * whether clients may alter the cluster's schema.
+ * Every method joins the caller's transaction.
  */
 @ApplicationScoped
 public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRowSource {
-
-    /**
-     * Selects, for each schema freeze of a run or an operator, a string that changes whenever the freeze does. One
-     * query covers both tables, because it runs up to fifty times a second.
-     */
-    static final String CHANGE_TOKENS_SQL = """
-            select cluster, concat(run, '/', state, '/', version) from schema_freeze
-            union all
-            select cluster, concat(set_at, '/', ends_at) from operator_freeze
-            order by 2
-            """;
-
-    private final Event<PermissionChanged> changeEvents;
-
-    FreezeStore(Event<PermissionChanged> changeEvents) {
-        this.changeEvents = changeEvents;
-    }
 
     public Optional<SchemaFreeze> findByCluster(ClusterName cluster) {
         return findByIdOptional(cluster.value()).map(row -> row.isReadable() ? row.toFreeze() : row.toFallbackFreeze());
@@ -45,16 +24,12 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
         return readAllRows().values();
     }
 
-    /**
-     * Returns, for each frozen cluster, an opaque string that changes whenever one of the cluster's schema freezes
-     * changes.
-     */
-    Map<ClusterName, String> readChangeTokens() {
-        List<?> rows = getEntityManager().createNativeQuery(CHANGE_TOKENS_SQL).getResultList();
-        return rows.stream()
-                .map(Object[].class::cast)
-                .collect(Collectors.toMap(
-                        row -> new ClusterName((String) row[0]), row -> (String) row[1], String::concat));
+    /** Lists the clusters that a run or an operator has frozen. */
+    List<ClusterName> listFrozenClusters() {
+        List<?> names = getEntityManager()
+                .createNativeQuery("select cluster from schema_freeze union select cluster from operator_freeze")
+                .getResultList();
+        return names.stream().map(name -> new ClusterName((String) name)).toList();
     }
 
     @Override
@@ -70,7 +45,6 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
     public void insert(SchemaFreeze freeze) {
         persist(new FreezeRow(freeze));
         flush();
-        changeEvents.fire(new PermissionChanged(freeze.cluster()));
     }
 
     /**
@@ -85,21 +59,20 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
                 freeze.version(),
                 freeze.cluster().value(),
                 freeze.version() - 1);
-        requireWrittenAndNotify(freeze, affectedRows);
+        requireWritten(freeze, affectedRows);
     }
 
     public void remove(SchemaFreeze freeze) {
-        requireWrittenAndNotify(
+        requireWritten(
                 freeze,
                 Math.toIntExact(
                         delete("cluster = ?1 and version = ?2", freeze.cluster().value(), freeze.version())));
     }
 
-    private void requireWrittenAndNotify(SchemaFreeze freeze, int affectedRows) {
+    private void requireWritten(SchemaFreeze freeze, int affectedRows) {
         if (affectedRows == 0) {
             throw new IllegalStateException(
                     "The schema freeze of " + freeze.cluster() + " was changed by another transaction meanwhile");
         }
-        changeEvents.fire(new PermissionChanged(freeze.cluster()));
     }
 }

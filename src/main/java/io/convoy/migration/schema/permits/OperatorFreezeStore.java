@@ -3,7 +3,6 @@ package io.convoy.migration.schema.permits;
 import io.convoy.common.base.ClusterName;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Event;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,12 +12,6 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class OperatorFreezeStore implements PanacheRepositoryBase<OperatorFreezeRow, String> {
-
-    private final Event<PermissionChanged> changeEvents;
-
-    OperatorFreezeStore(Event<PermissionChanged> changeEvents) {
-        this.changeEvents = changeEvents;
-    }
 
     public Optional<OperatorFreeze> findByCluster(ClusterName cluster) {
         return findByIdOptional(cluster.value()).map(OperatorFreezeRow::toFreeze);
@@ -30,11 +23,9 @@ public class OperatorFreezeStore implements PanacheRepositoryBase<OperatorFreeze
 
     public void save(OperatorFreeze freeze) {
         getEntityManager().merge(new OperatorFreezeRow(freeze));
-        changeEvents.fire(new PermissionChanged(freeze.cluster()));
     }
 
     public void remove(ClusterName cluster) {
         deleteById(cluster.value());
-        changeEvents.fire(new PermissionChanged(cluster));
     }
 }

@@ -23,11 +23,17 @@ import java.util.stream.Stream;
 public class SchemaPermissions {
 
     /**
-     * An SQL query that combines the tokens of {@link #readChangeTokens} into one string, which changes whenever any
-     * cluster's schema freezes do.
+     * An SQL expression that changes whenever a row changes on which {@link #permissionFor} depends, for the cluster
+     * {@code polled.cluster}. It must cover all that {@link RunRestrictions} reads. A row's {@code xmin} changes with each write.
      */
-    public static final String CHANGE_TOKEN_SQL =
-            "select string_agg(freezes::text, ' ') from (" + FreezeStore.CHANGE_TOKENS_SQL + ") freezes";
+    public static final String CHANGE_TOKEN_SQL = """
+            concat((select xmin from schema_freeze where cluster = polled.cluster), '/',
+                   (select xmin from operator_freeze where cluster = polled.cluster), '/',
+                   (select string_agg(concat_ws(' ', id, replace(state, 'WAITING', 'RUNNING'), step, direction, plan_digest,
+                        (select count(*) from step_attempt where step_attempt.run = run.id),
+                        (select sum(hashtextextended(name || xmin::text, 0)) from run_note where run_note.run = run.id)), ',' order by id)
+                    from run where cluster = polled.cluster))
+            """;
 
     private static final Duration OVERDUE_RETRY_DELAY = Duration.ofSeconds(5);
 
@@ -88,22 +94,12 @@ public class SchemaPermissions {
      */
     @Transactional
     public Function<ClusterName, SchemaPermission> readPermissions(Set<ClusterName> clusters) {
-        Set<ClusterName> candidates = new HashSet<>(freezes.readChangeTokens().keySet());
+        Set<ClusterName> candidates = new HashSet<>(freezes.listFrozenClusters());
         candidates.addAll(runRestrictions.listClustersWithRuns());
         candidates.retainAll(clusters);
         Map<ClusterName, SchemaPermission> permissions =
                 candidates.stream().collect(Collectors.toMap(cluster -> cluster, this::permissionFor));
         return cluster -> permissions.getOrDefault(cluster, SchemaPermission.ALLOWED);
-    }
-
-    /**
-     * Returns, for each frozen cluster, an opaque string that changes whenever its schema freezes do, so that callers
-     * can refresh a cached cluster status. The string does not reflect {@link RunRestrictions}; a cached status picks
-     * those up when the cluster's nodes are next checked.
-     */
-    @Transactional
-    public Map<ClusterName, String> readChangeTokens() {
-        return freezes.readChangeTokens();
     }
 
     private static String describe(SchemaFreeze freeze) {

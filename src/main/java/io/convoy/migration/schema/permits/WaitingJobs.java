@@ -36,14 +36,20 @@ public class WaitingJobs {
         this.clock = clock;
     }
 
+    /** Records the answer that a job gets, and throws it if it is a refusal. */
+    public void requireAllowed(
+            SchemaPermission permission, ClusterName cluster, Actor caller, Optional<String> purpose) {
+        recordAnswer(permission, cluster, caller, purpose);
+        permission.requireAllowed();
+    }
+
     /**
-     * Records the answer that a job gets, and throws it if it is a refusal. A row is written only for a job that
+     * Records the answer that a job gets. A row is written only for a job that
      * waits for a gap, or has waited for one.
      *
      * @param purpose that of the permit; empty if the job only asks whether changes are allowed
      */
-    public void requireAllowed(
-            SchemaPermission permission, ClusterName cluster, Actor caller, Optional<String> purpose) {
+    public void recordAnswer(SchemaPermission permission, ClusterName cluster, Actor caller, Optional<String> purpose) {
         String job = Digest.of(caller.person() + "\n" + purpose.orElse("")).value();
         Instant now = clock.instant();
         if (permission.allowed()) {
@@ -60,7 +66,6 @@ public class WaitingJobs {
             // A job that returns while a node restarts keeps its turn.
             sql.execute(SET_EXPIRY, now.plus(RETURN_TIME), cluster.value(), job, now);
         }
-        permission.requireAllowed();
     }
 
     /** Counts the jobs that were refused and have not had their turn yet. */

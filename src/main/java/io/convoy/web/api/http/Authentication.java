@@ -3,7 +3,6 @@ package io.convoy.web.api.http;
 import static io.convoy.web.api.http.CredentialIdentityProvider.UNKNOWN_TOKEN;
 import static io.convoy.web.api.http.CredentialMechanism.ACTOR_HEADER;
 
-import io.convoy.common.base.ClusterName;
 import io.convoy.identity.oidc.OidcConfig;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Grants;
@@ -13,7 +12,6 @@ import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.TokenHolders;
 import io.convoy.identity.tokens.TokenText;
 import io.convoy.identity.tokens.UnknownTokenLimiter;
-import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
 import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
@@ -24,7 +22,6 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
@@ -38,15 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class Authentication {
-    private static final String ORIGIN_HEADER = "Origin";
+    static final String ORIGIN_HEADER = "Origin";
 
     private final CredentialMechanism mechanism;
     /** The authenticator cannot be created before the HTTP server is configured, which is after this bean's first use. */
     private final Instance<HttpAuthenticator> httpAuthenticator;
 
-    private final TokenHolders tokenHolders;
     private final UnknownTokenLimiter unknownTokens;
-    private final ClusterScopeResolver scopeResolver;
     private final OpenResponseRevalidator openResponses;
     private final CallerIdentity caller;
     private final boolean isTokenRequired;
@@ -57,15 +52,12 @@ public class Authentication {
             Instance<HttpAuthenticator> httpAuthenticator,
             TokenHolders tokenHolders,
             UnknownTokenLimiter unknownTokens,
-            ClusterScopeResolver scopeResolver,
             OpenResponseRevalidator openResponses,
             CallerIdentity caller,
             OidcConfig oidc) {
         this.mechanism = mechanism;
         this.httpAuthenticator = httpAuthenticator;
-        this.tokenHolders = tokenHolders;
         this.unknownTokens = unknownTokens;
-        this.scopeResolver = scopeResolver;
         this.openResponses = openResponses;
         this.caller = caller;
         this.isTokenRequired = tokenHolders.isTokenRequired();
@@ -135,7 +127,8 @@ public class Authentication {
         }
     }
 
-    private void watchResponse(RoutingContext context, Grants grants) {
+    /** Closes the response if its credential ends or loses one of the roles. */
+    public void watchResponse(RoutingContext context, Grants grants) {
         mechanism
                 .findCredential(context)
                 .ifPresent(credential -> openResponses.watch(credential, grants, context.response()));
@@ -168,50 +161,6 @@ public class Authentication {
         return findGrants(context)
                 .filter(grants -> grants.allows(Permission.FLEET_READ, FleetLocation.FLEET))
                 .isPresent();
-    }
-
-    /**
-     * Returns whether the request is known, without a database lookup, to have the permission for every cluster. It may
-     * be called before the authentication filter has run, but only after {@link RequestGate} has rejected malformed
-     * requests. Returns false if the decision needs the database, or if the request would be rejected.
-     */
-    public boolean isAllowedWithoutLookup(RoutingContext context, Permission permission) {
-        String actor = context.request().getHeader(ACTOR_HEADER);
-        if (context.request().getHeader(ORIGIN_HEADER) != null || (actor != null && !ActorNames.isValid(actor))) {
-            return false;
-        }
-        String token = CredentialMechanism.readToken(context);
-        return token.isEmpty()
-                ? !isTokenRequired
-                : tokenHolders
-                        .findInFile(token)
-                        .filter(holder -> holder.grants().allows(permission, FleetLocation.FLEET))
-                        .isPresent();
-    }
-
-    /** Watches a long poll that {@link #isAllowedWithoutLookup} has admitted, and closes it if its token ends. */
-    public void watchLongPoll(RoutingContext context) {
-        // The roles in the tokens file cannot change while the server runs.
-        watchResponse(context, new Grants(List.of()));
-    }
-
-    /**
-     * Returns whether the request's token has the permission for one cluster. If so, the response is closed when the token
-     * ends or loses a role. This method blocks.
-     */
-    public boolean admitLongPoll(RoutingContext context, Permission permission, ClusterName cluster) {
-        if (context.request().getHeader(ORIGIN_HEADER) != null
-                || mechanism.findCredential(context).isEmpty()) {
-            return false;
-        }
-        Optional<Grants> admitted = findGrants(context)
-                .filter(grants -> grants.allows(permission, FleetLocation.FLEET)
-                        || QuarkusTransaction.requiringNew()
-                                .call(() -> scopeResolver.findScopes(cluster))
-                                .filter(scopes -> grants.allows(permission, scopes))
-                                .isPresent());
-        admitted.ifPresent(grants -> watchResponse(context, grants));
-        return admitted.isPresent();
     }
 
     /** Authenticates a request that has not reached the REST framework, and so has no deferred identity. */

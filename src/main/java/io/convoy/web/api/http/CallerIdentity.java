@@ -11,7 +11,9 @@ import jakarta.enterprise.context.RequestScoped;
 @RequestScoped
 public class CallerIdentity {
 
-    private TokenHolder holder = new TokenHolder(new Actor("local"), Grants.EVERYTHING);
+    static final TokenHolder ANONYMOUS = new TokenHolder(new Actor("local"), Grants.EVERYTHING);
+
+    private TokenHolder holder = ANONYMOUS;
 
     private boolean isAuthenticated;
 

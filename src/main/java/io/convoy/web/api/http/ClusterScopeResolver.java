@@ -39,7 +39,11 @@ public class ClusterScopeResolver {
 
     /** Returns the tenant, environment and wave for which a role on this cluster can be granted; empty for an unknown cluster. */
     public Optional<FleetLocation> findScopes(ClusterName name) {
-        return inventory.find(name).map(cluster -> toScopes(cluster, loadWaveNames()));
+        return inventory.find(name).map(this::scopesOf);
+    }
+
+    FleetLocation scopesOf(Cluster cluster) {
+        return toScopes(cluster, loadWaveNames());
     }
 
     /** Returns a warning for each role whose scope contains no cluster, which is usually a typing error. */

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Builds RFC 9457 problem responses. */
-final class ProblemResponses {
+public final class ProblemResponses {
 
     static final String MEDIA_TYPE = "application/problem+json";
 
     private ProblemResponses() {}
 
-    static Response of(Refusal refusal, String path) {
+    public static Response of(Refusal refusal, String path) {
         Response.ResponseBuilder response =
                 createBuilder(statusOf(refusal.kind()), refusal.detail(), path, refusal.problems());
         refusal.retryAfter()

@@ -1,5 +1,6 @@
 package io.convoy.web.api.status;
 
+import io.convoy.migration.nodestatus.ClusterStatus;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -17,4 +18,16 @@ record SchemaChangesBody(
         long version,
         @Nullable Instant asOf,
         long ttlSeconds,
-        boolean simulated) {}
+        boolean simulated) {
+
+    static SchemaChangesBody of(ClusterStatus status) {
+        return new SchemaChangesBody(
+                status.cluster().value(),
+                status.schemaChanges().allowed(),
+                status.schemaChanges().reason(),
+                status.version(),
+                status.asOf().orElse(null),
+                status.timeToLive().toSeconds(),
+                status.simulated());
+    }
+}

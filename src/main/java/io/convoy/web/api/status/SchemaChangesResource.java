@@ -52,13 +52,6 @@ class SchemaChangesResource {
                 statuses.readCurrent(clusters.requireCluster(name).cluster());
         SchemaPermission permission = status.schemaChanges();
         waitingJobs.requireAllowed(permission, status.cluster(), caller.actor(), Optional.empty());
-        return new SchemaChangesBody(
-                status.cluster().value(),
-                true,
-                permission.reason(),
-                status.version(),
-                status.asOf().orElse(null),
-                status.timeToLive().toSeconds(),
-                status.simulated());
+        return SchemaChangesBody.of(status);
     }
 }

@@ -2,15 +2,20 @@ package io.convoy.web.api.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.convoy.common.base.Refusal;
 import io.convoy.migration.nodestatus.ClusterStatus;
+import io.convoy.migration.schema.permits.SchemaPermission;
 import io.convoy.web.api.http.ClientStatusVersions;
+import io.convoy.web.api.http.ProblemResponses;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a cluster's status as an HTTP response. A status for which thousands of clients wait is serialized only once.
@@ -23,25 +28,22 @@ class StatusResponseWriter {
             "detail":"Convoy's database does not work, see GET /q/health/ready"}""";
 
     private final ObjectMapper mapper;
-    private volatile SerializedStatus lastSerialized = new SerializedStatus(null, new byte[0], Buffer.buffer());
+
+    /** Weak keys are compared by identity, which is enough because all clients get the status cache's instance. */
+    private final Cache<ClusterStatus, byte[]> bodies = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .weakKeys()
+            .maximumSize(1_000)
+            .build();
 
     StatusResponseWriter(ObjectMapper mapper) {
         this.mapper = mapper;
     }
 
-    @SuppressWarnings("ArrayRecordComponent")
-    private record SerializedStatus(@Nullable ClusterStatus status, byte[] bytes, Buffer buffer) {
-
-        static SerializedStatus of(ClusterStatus status, byte[] bytes) {
-            return new SerializedStatus(status, bytes, Buffer.buffer(bytes));
-        }
-    }
-
     Response toResponse(ClusterStatus status, ClientStatusVersions clientVersions) {
         return clientVersions.isUnchanged(status)
                 ? toNotModifiedResponse(status)
-                : buildWithCacheHeaders(
-                        Response.ok(serializeCached(status).bytes(), MediaType.APPLICATION_JSON_TYPE), status);
+                : buildWithCacheHeaders(Response.ok(serializeCached(status), MediaType.APPLICATION_JSON_TYPE), status);
     }
 
     private static Response toNotModifiedResponse(ClusterStatus status) {
@@ -53,16 +55,32 @@ class StatusResponseWriter {
         addCacheHeaders(response, status).setStatusCode(304).end();
     }
 
-    /** Sends the status to a long-polling client, unless the client has disconnected. */
+    /** Sends the status, unless the client has disconnected. */
     void sendStatus(HttpServerResponse response, ClusterStatus status) {
         if (!response.closed()) {
             addCacheHeaders(response, status)
                     .putHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON)
-                    .end(serializeCached(status).buffer());
+                    .end(Buffer.buffer(serializeCached(status)));
         }
     }
 
-    /** Sends 503 to a long-polling client after the database has become unavailable. */
+    /** Sends what {@link SchemaChangesResource} would. */
+    void sendSchemaChanges(RoutingContext context, ClusterStatus status) {
+        SchemaPermission permission = status.schemaChanges();
+        HttpServerResponse response = context.response();
+        if (permission.allowed()) {
+            response.putHeader(HttpHeaders.CONTENT_TYPE, "application/json;charset=UTF-8")
+                    .end(Buffer.buffer(serialize(SchemaChangesBody.of(status))));
+        } else {
+            Response problem = ProblemResponses.of(
+                    Refusal.locked(permission.reason(), permission.retryAfter()),
+                    context.request().path());
+            problem.getStringHeaders().forEach(response::putHeader);
+            response.setStatusCode(problem.getStatus()).end(Buffer.buffer(serialize(problem.getEntity())));
+        }
+    }
+
+    /** Sends 503 after the database has become unavailable. */
     static void sendDatabaseUnavailable(HttpServerResponse response) {
         if (!response.closed()) {
             response.setStatusCode(503)
@@ -83,23 +101,13 @@ class StatusResponseWriter {
                 .build();
     }
 
-    /**
-     * Serializes the status or reuses the last result. Comparing by identity is enough, because all waiting clients
-     * receive the same instance.
-     */
-    @SuppressWarnings("ReferenceEquality")
-    private SerializedStatus serializeCached(ClusterStatus status) {
-        SerializedStatus serialized = lastSerialized;
-        if (serialized.status() != status) {
-            serialized = SerializedStatus.of(status, serializeStatus(status));
-            lastSerialized = serialized;
-        }
-        return serialized;
+    private byte[] serializeCached(ClusterStatus status) {
+        return bodies.get(status, key -> serialize(ClusterStatusBody.of(key)));
     }
 
-    private byte[] serializeStatus(ClusterStatus status) {
+    private byte[] serialize(Object body) {
         try {
-            return mapper.writeValueAsBytes(ClusterStatusBody.of(status));
+            return mapper.writeValueAsBytes(body);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("A status could not be serialized as JSON", e);
         }
