@@ -12,6 +12,11 @@ import java.util.UUID;
 @ApplicationScoped
 class PermitStore implements PanacheRepositoryBase<PermitRow, UUID> {
 
+    /** Deletes the permits that expired before the given time. The audit record keeps their history. */
+    void deleteExpiredBefore(Instant time) {
+        delete("expiresAt < ?1", time);
+    }
+
     void insert(Permit permit) {
         persist(new PermitRow(permit));
     }

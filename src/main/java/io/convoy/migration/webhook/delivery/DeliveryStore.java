@@ -74,6 +74,16 @@ public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
                 delivery.number());
     }
 
+    /** Deletes old deliveries. A run keeps the last attempt of each message, which has its result and its count. */
+    void deleteSentBefore(Instant time) {
+        sql.execute("""
+                delete from hook_delivery sent
+                where sent_at < ? and (run is null or exists (
+                    select from hook_delivery later
+                    where later.message = sent.message and later.receiver = sent.receiver and later.attempt > sent.attempt))
+                """, time);
+    }
+
     /**
      * Returns a run's deliveries, newest first.
      *
