@@ -2,6 +2,7 @@ package io.convoy.migration.network;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.RunId;
+import io.convoy.common.database.IdleMode;
 import io.convoy.common.database.KeyedTasks;
 import io.convoy.common.database.KeyedTasksFactory;
 import io.convoy.inventory.model.Cluster;
@@ -66,7 +67,8 @@ class NetworkMonitor {
     @Scheduled(
             identity = "network-checks",
             every = "{convoy.network.check-every:10s}",
-            concurrentExecution = ConcurrentExecution.SKIP)
+            concurrentExecution = ConcurrentExecution.SKIP,
+            skipExecutionIf = IdleMode.class)
     void startChecks() {
         Map<RunId, Position> positions = new HashMap<>();
         QuarkusTransaction.requiringNew().run(() -> runs.listActiveRuns().forEach(run -> plans.findReadablePlan(run)

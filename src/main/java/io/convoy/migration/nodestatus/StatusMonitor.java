@@ -1,6 +1,7 @@
 package io.convoy.migration.nodestatus;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.database.IdleMode;
 import io.convoy.inventory.model.Cluster;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
@@ -22,13 +23,16 @@ class StatusMonitor {
     private final StatusProbeRunner probeRunner;
     private final ProbedInventory inventory;
     private final NodeStatusConfig config;
+    private final IdleMode idleMode;
 
     StatusMonitor(
             WatchedClusters watchedClusters,
             ClusterStatusEvaluator evaluator,
             StatusProbeRunner probeRunner,
             ProbedInventory inventory,
-            NodeStatusConfig config) {
+            NodeStatusConfig config,
+            IdleMode idleMode) {
+        this.idleMode = idleMode;
         this.watchedClusters = watchedClusters;
         this.evaluator = evaluator;
         this.probeRunner = probeRunner;
@@ -41,7 +45,7 @@ class StatusMonitor {
             every = "{convoy.node-status.every:2s}",
             concurrentExecution = ConcurrentExecution.SKIP)
     void startDueProbes() {
-        Set<ClusterName> migrating = watchedClusters.clusters();
+        Set<ClusterName> migrating = idleMode.isIdle() ? Set.of() : watchedClusters.clusters();
         List<ClusterName> requested = evaluator.findRecentlyRequested();
         if (!migrating.isEmpty() || !requested.isEmpty()) {
             var unused = probeRunner.probeInTurn(

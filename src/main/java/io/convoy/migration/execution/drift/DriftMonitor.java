@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.drift;
 
 import io.convoy.common.base.RunId;
+import io.convoy.common.database.IdleMode;
 import io.convoy.common.database.KeyedTasks;
 import io.convoy.common.database.KeyedTasksFactory;
 import io.convoy.migration.execution.runner.Runner;
@@ -46,7 +47,11 @@ class DriftMonitor {
      * Reserves due checks for this instance and starts them, up to the concurrency limit {@code
      * settings.maxConcurrentChecks()}.
      */
-    @Scheduled(identity = "foreign-changes", every = "2s", concurrentExecution = ConcurrentExecution.SKIP)
+    @Scheduled(
+            identity = "foreign-changes",
+            every = "2s",
+            concurrentExecution = ConcurrentExecution.SKIP,
+            skipExecutionIf = IdleMode.class)
     void startDueChecks() {
         amendments.claimNewRequests().forEach(run -> {
             var unused = tasks.submitAfterCurrent(run, () -> detector.proposeAmendment(run));

@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.latency;
 
 import io.convoy.common.base.RunId;
+import io.convoy.common.database.IdleMode;
 import io.convoy.common.database.KeyedTasks;
 import io.convoy.common.database.KeyedTasksFactory;
 import io.convoy.inventory.model.Cluster;
@@ -65,7 +66,11 @@ class LatencyMonitor {
         this.clock = clock;
     }
 
-    @Scheduled(identity = "client-latencies", every = "10s", concurrentExecution = ConcurrentExecution.SKIP)
+    @Scheduled(
+            identity = "client-latencies",
+            every = "10s",
+            concurrentExecution = ConcurrentExecution.SKIP,
+            skipExecutionIf = IdleMode.class)
     void startDueSamples() {
         Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
         Map<RunId, Run> dueRuns =

@@ -3,6 +3,7 @@ package io.convoy.migration.execution.lease;
 import static io.quarkus.scheduler.Scheduled.ConcurrentExecution.SKIP;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.database.IdleMode;
 import io.convoy.common.database.KeyedTasks;
 import io.convoy.common.database.KeyedTasksFactory;
 import io.convoy.inventory.model.Cluster;
@@ -19,8 +20,7 @@ import java.util.Optional;
 
 /**
  * Checks every few seconds whether the settings that runs have changed temporarily (leases) must be applied again or
- * restored. The jobs' {@code identity} values must not change, because they are stored in Quartz's tables and shared
- * with older releases.
+ * restored.
  */
 @ApplicationScoped
 class LeaseMonitor {
@@ -58,17 +58,29 @@ class LeaseMonitor {
      * Checks the nodes that were unreachable when their schema freeze ended, and whose guardrail settings therefore
      * still have to be restored.
      */
-    @Scheduled(identity = "freeze-leftovers", every = "{convoy.hooks.leftovers-every:10s}", concurrentExecution = SKIP)
+    @Scheduled(
+            identity = "freeze-leftovers",
+            every = "{convoy.hooks.leftovers-every:10s}",
+            concurrentExecution = SKIP,
+            skipExecutionIf = IdleMode.class)
     void checkFreezeLeftovers() {
         check(Job.FREEZE_LEFTOVERS);
     }
 
-    @Scheduled(identity = "kafka-throttles", every = "{convoy.kafka.monitor-every:5s}", concurrentExecution = SKIP)
+    @Scheduled(
+            identity = "kafka-throttles",
+            every = "{convoy.kafka.monitor-every:5s}",
+            concurrentExecution = SKIP,
+            skipExecutionIf = IdleMode.class)
     void checkKafkaThrottles() {
         check(Job.KAFKA_THROTTLES);
     }
 
-    @Scheduled(identity = "cassandra-leases", every = "{convoy.cassandra.leases-every:10s}", concurrentExecution = SKIP)
+    @Scheduled(
+            identity = "cassandra-leases",
+            every = "{convoy.cassandra.leases-every:10s}",
+            concurrentExecution = SKIP,
+            skipExecutionIf = IdleMode.class)
     void checkCassandraSettings() {
         check(Job.CASSANDRA_SETTINGS);
     }
@@ -77,7 +89,8 @@ class LeaseMonitor {
     @Scheduled(
             identity = "paused-operators",
             every = "{convoy.kubernetes.monitor-every:10s}",
-            concurrentExecution = SKIP)
+            concurrentExecution = SKIP,
+            skipExecutionIf = IdleMode.class)
     void checkPausedOperators() {
         check(Job.PAUSED_OPERATORS);
     }

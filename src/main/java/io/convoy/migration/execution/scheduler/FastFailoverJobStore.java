@@ -11,13 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Quartz job store that recovers the jobs of a failed instance 1.5 seconds after a missed check-in, instead of the built-in 7.5
- * seconds. {@code application.properties} refers to this class by name.
+ * A Quartz job store that recovers the jobs of a failed instance soon after a missed check-in, instead of after the built-in 7.5
+ * seconds.
  */
 @SuppressWarnings(
         "unchecked") // The warning is suppressed because the superclass JobStoreCMT overrides a generic method without
 // its type parameter.
-public class FastFailoverJobStore extends JobStoreCMT {
+class FastFailoverJobStore extends JobStoreCMT {
 
     /**
      * The logger of Quartz's own job store. Quartz would otherwise log under the name of this subclass, to which the
@@ -32,10 +32,6 @@ public class FastFailoverJobStore extends JobStoreCMT {
 
     private final long graceMillis;
     private volatile boolean isInStandby;
-
-    public FastFailoverJobStore() {
-        this(Duration.ofMillis(1_500));
-    }
 
     FastFailoverJobStore(Duration grace) {
         this.graceMillis = grace.toMillis();

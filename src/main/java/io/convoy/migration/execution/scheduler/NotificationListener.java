@@ -30,6 +30,7 @@ class NotificationListener {
 
     private static final Logger LOG = Logger.getLogger(NotificationListener.class);
     private static final int RECEIVE_TIMEOUT_MILLIS = 1_000;
+    private static final int RECEIVES_PER_CHECK = 5;
 
     private final DataSource database;
     private final RunScheduler scheduler;
@@ -71,10 +72,12 @@ class NotificationListener {
             scheduler.signal();
             admission.requestCheck();
             PGConnection postgres = connection.unwrap(PGConnection.class);
-            while (!thread.isStopping()) {
+            for (long receives = 1; !thread.isStopping(); receives++) {
                 dispatch(postgres.getNotifications(RECEIVE_TIMEOUT_MILLIS));
                 // Run a query to detect a connection that has failed silently. Listening alone would never reveal that.
-                statement.execute("select 1");
+                if (receives % RECEIVES_PER_CHECK == 0) {
+                    statement.execute("select 1");
+                }
             }
         } finally {
             DedicatedConnections.discard(connection);

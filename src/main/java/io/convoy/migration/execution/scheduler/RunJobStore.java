@@ -6,6 +6,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.quartz.JobDetail;
 import org.quartz.JobPersistenceException;
@@ -75,14 +77,23 @@ final class RunJobStore extends FastFailoverJobStore {
      */
     private static final Duration MIN_AGE_OF_LOST_FIRING = Duration.ofSeconds(3);
 
+    private static final String CHECK_IN = """
+            update qrtz_scheduler_state set last_checkin_time = ?
+            where sched_name = 'runs' and instance_name = ? and set_config('synchronous_commit', 'off', true) = 'off'
+            """;
+
     private static final int NETWORK_TIMEOUT_MILLIS = 10_000;
+
+    /** Tells whether no run is active, so that there is nothing to fire or to recover. */
+    private final BooleanSupplier isIdle;
 
     /** The network timeout of the pool's connections; negative until it is known. */
     private volatile int poolTimeoutMillis = -1;
 
     /** Creates the store. Each Convoy instance sends four heartbeats (check-ins) per {@code failureTimeout}. */
-    RunJobStore(String dataSourceName, Duration failureTimeout) {
+    RunJobStore(String dataSourceName, Duration failureTimeout, BooleanSupplier isIdle) {
         super(failureTimeout.minus(failureTimeout.dividedBy(4)));
+        this.isIdle = isIdle;
         setClusterCheckinInterval(failureTimeout.dividedBy(4).toMillis());
         setIsClustered(true);
         setDataSource(dataSourceName);
@@ -105,6 +116,36 @@ final class RunJobStore extends FastFailoverJobStore {
             throws JobPersistenceException {
         super.storeJob(connection, job, replaceExisting);
         StoredJobName.write(connection, job.getKey());
+    }
+
+    @Override
+    public List<OperableTrigger> acquireNextTriggers(long noLaterThan, int maxCount, long timeWindow)
+            throws JobPersistenceException {
+        return isIdle.getAsBoolean() ? List.of() : super.acquireNextTriggers(noLaterThan, maxCount, timeWindow);
+    }
+
+    /** An idle instance keeps its heartbeat, but does not search for failed instances. */
+    @Override
+    protected boolean doCheckin() throws JobPersistenceException {
+        if (!firstCheckIn && isIdle.getAsBoolean() && writeHeartbeat()) {
+            return false;
+        }
+        return super.doCheckin();
+    }
+
+    /** Returns false if another instance has declared this one failed and removed its row. */
+    private boolean writeHeartbeat() throws JobPersistenceException {
+        Connection connection = getConnection();
+        lastCheckin = System.currentTimeMillis();
+        try (PreparedStatement statement =
+                PreparedStatements.prepare(connection, CHECK_IN, lastCheckin, getInstanceId())) {
+            connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+            return statement.executeUpdate() > 0;
+        } catch (SQLException e) {
+            throw new JobPersistenceException("This instance cannot check in", e);
+        } finally {
+            cleanupConnection(connection);
+        }
     }
 
     /** Makes the scheduler thread look for due triggers now. */

@@ -1,10 +1,10 @@
 package io.convoy.migration.execution.scheduler;
 
 import io.convoy.common.base.RunId;
+import io.convoy.common.database.IdleMode;
 import io.convoy.migration.execution.runner.ExecutionSettings;
 import io.convoy.migration.execution.triggers.FiredTrigger;
 import jakarta.annotation.PreDestroy;
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.lang.management.ManagementFactory;
 import java.sql.Connection;
@@ -74,17 +74,12 @@ class RunScheduler {
 
     private final Scheduler quartz;
 
-    @Inject
-    RunScheduler(DataSource database, ExecutionSettings settings) {
-        this(database, settings.workers(), settings.lease());
-    }
-
-    RunScheduler(DataSource database, int workers, Duration failureTimeout) {
+    RunScheduler(DataSource database, ExecutionSettings settings, IdleMode idleMode) {
         String instanceId = createInstanceId();
         DBConnectionManager.getInstance().addConnectionProvider(instanceId, new PooledConnections(database));
-        store = new RunJobStore(instanceId, failureTimeout);
+        store = new RunJobStore(instanceId, settings.lease(), idleMode::isIdle);
         store.setMakeThreadsDaemons(true);
-        SimpleThreadPool threads = new SimpleThreadPool(workers, Thread.NORM_PRIORITY);
+        SimpleThreadPool threads = new SimpleThreadPool(settings.workers(), Thread.NORM_PRIORITY);
         threads.setThreadNamePrefix("run-worker");
         threads.setMakeThreadsDaemons(true);
         try {
@@ -108,6 +103,10 @@ class RunScheduler {
         String process = ManagementFactory.getRuntimeMXBean().getName();
         return process.substring(0, Math.min(process.length(), MAX_PROCESS_NAME_LENGTH)) + "/"
                 + UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    String instanceId() {
+        return store.getInstanceId();
     }
 
     /** Starts or resumes firing triggers. */

@@ -4,6 +4,9 @@ import io.convoy.common.database.DatabaseClock;
 import io.convoy.common.database.DatabaseFailure;
 import io.convoy.common.database.DatabaseOutageReporter;
 import io.convoy.common.database.DedicatedConnections;
+import io.convoy.common.database.IdleMode;
+import io.convoy.common.database.PreparedStatements;
+import io.convoy.migration.execution.store.RunStore;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -31,9 +34,11 @@ class SchedulerSupervisor {
     private static final Logger LOG = Logger.getLogger(SchedulerSupervisor.class);
     /**
      * Reads the database's time, and whether an instance of an older Convoy release is alive. Such instances poll all
-     * runs from their own queue, so this instance then stays in standby.
+     * runs from their own queue, so this instance then stays in standby. The other columns serve the election and the idle mode.
      */
-    private static final String STATUS = "select clock_timestamp(), " + LegacyQueue.HAS_LIVE_INSTANCE;
+    private static final String STATUS = "select clock_timestamp(), " + LegacyQueue.HAS_LIVE_INSTANCE + ", "
+            + RecurringJobElection.IS_ELECTED + ", exists (select from run where " + RunStore.ACTIVE_CONDITION
+            + "), (select sequence from audit_head)";
 
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final int CYCLES_PER_REPAIR = 2;
@@ -47,6 +52,8 @@ class SchedulerSupervisor {
     private final QuartzRunTriggers triggers;
     private final LegacyQueue legacyQueue;
     private final StandbySwitch standbySwitch;
+    private final Scheduler recurringScheduler;
+    private final IdleMode idleMode;
     private final StoppableThread thread = new StoppableThread("scheduler-supervisor");
     private long activeCycles;
 
@@ -58,22 +65,17 @@ class SchedulerSupervisor {
             Scheduler recurringScheduler,
             RunPoller poller,
             QuartzRunTriggers triggers,
-            LegacyQueue legacyQueue) {
+            LegacyQueue legacyQueue,
+            IdleMode idleMode) {
         this.database = database;
         this.clock = clock;
         this.outages = outages;
         this.runScheduler = runScheduler;
         this.triggers = triggers;
         this.legacyQueue = legacyQueue;
-        this.standbySwitch = new StandbySwitch(
-                () -> {
-                    runScheduler.start(poller::poll);
-                    recurringScheduler.resume();
-                },
-                () -> {
-                    runScheduler.standby();
-                    recurringScheduler.pause();
-                });
+        this.recurringScheduler = recurringScheduler;
+        this.idleMode = idleMode;
+        this.standbySwitch = new StandbySwitch(() -> runScheduler.start(poller::poll), runScheduler::standby);
     }
 
     /**
@@ -94,11 +96,13 @@ class SchedulerSupervisor {
             Connection connection = DedicatedConnections.open(database);
             try {
                 outages.recordSuccessfulWrite();
+                RecurringJobElection election = new RecurringJobElection(connection, runScheduler.instanceId());
                 do {
-                    supervise(connection);
+                    supervise(connection, election);
                 } while (thread.sleep(INTERVAL));
             } finally {
                 DedicatedConnections.discard(connection);
+                setFiringRecurringJobs(false);
             }
         } catch (SQLException e) {
             outages.recordFailure(new DatabaseFailure(e));
@@ -110,19 +114,33 @@ class SchedulerSupervisor {
         }
     }
 
-    private void supervise(Connection connection) throws SQLException {
+    private void supervise(Connection connection, RecurringJobElection election) throws SQLException {
         boolean isOlderReleaseAlive;
+        boolean isElected;
         long askedNanos = System.nanoTime();
-        try (PreparedStatement statement = connection.prepareStatement(STATUS);
+        try (PreparedStatement statement = PreparedStatements.prepare(connection, STATUS, runScheduler.instanceId());
                 ResultSet row = statement.executeQuery()) {
             row.next();
             clock.synchronize(row.getObject(1, OffsetDateTime.class).toInstant(), askedNanos);
             isOlderReleaseAlive = row.getBoolean(2);
+            isElected = row.getBoolean(3);
+            idleMode.recordObservation(row.getBoolean(4), row.getLong(5));
         }
         outages.clearIfRecovered();
         legacyQueue.setActive(isOlderReleaseAlive);
-        if (standbySwitch.update(clock.localClockOffset(), isOlderReleaseAlive)) {
+        boolean isActive = standbySwitch.update(clock.localClockOffset(), isOlderReleaseAlive);
+        election.setCandidate(isActive);
+        setFiringRecurringJobs(isActive && isElected);
+        if (isActive && !idleMode.isIdle()) {
             maintainTriggers(activeCycles++);
+        }
+    }
+
+    private void setFiringRecurringJobs(boolean shouldFire) {
+        if (shouldFire && !recurringScheduler.isRunning()) {
+            recurringScheduler.resume();
+        } else if (!shouldFire && recurringScheduler.isRunning()) {
+            recurringScheduler.pause();
         }
     }
 

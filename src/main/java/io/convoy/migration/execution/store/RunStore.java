@@ -35,7 +35,7 @@ import javax.sql.DataSource;
 @ApplicationScoped
 public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, UnreadableRowSource {
 
-    static final String ACTIVE_CONDITION = "state not in ('SUCCEEDED', 'ROLLED_BACK', 'ABANDONED')";
+    public static final String ACTIVE_CONDITION = "state not in ('SUCCEEDED', 'ROLLED_BACK', 'ABANDONED')";
 
     private static final String OF_CLUSTER = "cluster = ?1 and resetAt is null order by createdAt desc, id";
 

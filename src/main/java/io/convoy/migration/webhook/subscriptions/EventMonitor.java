@@ -1,6 +1,7 @@
 package io.convoy.migration.webhook.subscriptions;
 
 import io.convoy.common.base.SecretReference;
+import io.convoy.common.database.IdleMode;
 import io.convoy.common.database.KeyedTasks;
 import io.convoy.common.database.KeyedTasksFactory;
 import io.quarkus.scheduler.Scheduled;
@@ -35,7 +36,8 @@ class EventMonitor {
     @Scheduled(
             identity = "hook-events",
             every = "{convoy.hooks.events-every:1s}",
-            concurrentExecution = ConcurrentExecution.SKIP)
+            concurrentExecution = ConcurrentExecution.SKIP,
+            skipExecutionIf = IdleMode.class)
     void deliverDueEvents() {
         forbiddenSubscribers.logOnce();
         subscribers

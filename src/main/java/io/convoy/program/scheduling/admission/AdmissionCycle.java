@@ -3,6 +3,7 @@ package io.convoy.program.scheduling.admission;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Reason;
 import io.convoy.common.database.DatabaseFailure;
+import io.convoy.common.database.IdleMode;
 import io.convoy.inventory.store.MigratedClusterStore;
 import io.convoy.migration.execution.triggers.AdmissionDue;
 import io.convoy.program.rules.admission.AdmissionDecision;
@@ -71,7 +72,11 @@ class AdmissionCycle {
         this.clock = clock;
     }
 
-    @Scheduled(every = "1s", identity = "admission", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    @Scheduled(
+            every = "1s",
+            identity = "admission",
+            concurrentExecution = Scheduled.ConcurrentExecution.SKIP,
+            skipExecutionIf = IdleMode.class)
     void runCycle() {
         cycleLock.lock();
         try {

@@ -1,6 +1,7 @@
 package io.convoy.reporting.notification.outbox;
 
 import io.convoy.common.database.DatabaseClock;
+import io.convoy.common.database.IdleMode;
 import io.convoy.common.database.KeyedTasks;
 import io.convoy.common.database.KeyedTasksFactory;
 import io.convoy.migration.webhook.delivery.WebhookAnswer;
@@ -46,7 +47,8 @@ class NotificationDispatcher {
     @Scheduled(
             identity = "notifications",
             every = "{convoy.notifications.send-every:2s}",
-            concurrentExecution = ConcurrentExecution.SKIP)
+            concurrentExecution = ConcurrentExecution.SKIP,
+            skipExecutionIf = IdleMode.class)
     void dispatch() {
         boolean hasMore = true;
         while (hasMore) {

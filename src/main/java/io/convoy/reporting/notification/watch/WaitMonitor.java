@@ -3,6 +3,7 @@ package io.convoy.reporting.notification.watch;
 import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.RunId;
+import io.convoy.common.database.IdleMode;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
@@ -113,7 +114,8 @@ public class WaitMonitor {
     @Scheduled(
             identity = "notification-waits",
             every = "{convoy.notifications.waits-every:2s}",
-            concurrentExecution = ConcurrentExecution.SKIP)
+            concurrentExecution = ConcurrentExecution.SKIP,
+            skipExecutionIf = IdleMode.class)
     public void recordChanges() {
         if (listeners.isAnyListening()) {
             announcements.updateAll("wait", this::compareWaits);

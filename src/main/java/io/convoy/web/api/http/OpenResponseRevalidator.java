@@ -1,5 +1,6 @@
 package io.convoy.web.api.http;
 
+import io.convoy.common.database.IdleMode;
 import io.convoy.identity.oidc.SignInException;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.tokens.Authenticator;
@@ -36,11 +37,13 @@ class OpenResponseRevalidator {
     private final Vertx vertx;
     private final Authenticator authenticator;
     private final TokenHolders tokenHolders;
+    private final IdleMode idleMode;
     private final Queue<OpenResponse> responses = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isRevalidating = new AtomicBoolean();
     private volatile long timer = -1;
 
-    OpenResponseRevalidator(Vertx vertx, Authenticator authenticator, TokenHolders tokenHolders) {
+    OpenResponseRevalidator(Vertx vertx, Authenticator authenticator, TokenHolders tokenHolders, IdleMode idleMode) {
+        this.idleMode = idleMode;
         this.vertx = vertx;
         this.authenticator = authenticator;
         this.tokenHolders = tokenHolders;
@@ -70,7 +73,10 @@ class OpenResponseRevalidator {
 
     private void revalidate() {
         try {
-            tokenHolders.refreshDeactivations();
+            // A deactivation is audited, which ends the idle mode.
+            if (!idleMode.isIdle()) {
+                tokenHolders.refreshDeactivations();
+            }
             Map<Credential, Optional<Grants>> currentGrants = new HashMap<>();
             for (OpenResponse open : responses) {
                 boolean isStillAllowed = currentGrants

@@ -295,7 +295,7 @@ class QuartzRunTriggersTest {
 
     @SuppressWarnings("NullAway") // The store signals no scheduler in these tests.
     private static RunJobStore createJobStore() throws SchedulerException {
-        RunJobStore store = new RunJobStore("unused", Duration.ofHours(1));
+        RunJobStore store = new RunJobStore("unused", Duration.ofHours(1), () -> false);
         store.setInstanceName("runs");
         store.setInstanceId("stale");
         store.initialize(new CascadingClassLoadHelper(), null);
