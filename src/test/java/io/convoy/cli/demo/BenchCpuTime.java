@@ -28,6 +28,12 @@ final class BenchCpuTime {
         }
     }
 
+    static long countThreads(ProcessHandle process) throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+            return threads.count();
+        }
+    }
+
     private static double ownSeconds(ProcessHandle process) {
         return readSeconds(Path.of("/proc", Long.toString(process.pid())), "");
     }

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -46,31 +45,6 @@ final class BenchPollers implements AutoCloseable {
         String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
         return ("GET /api/v1" + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\n" + more + "\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
-    }
-
-    /**
-     * Sends one request per job, spread evenly over each second, until the thread is interrupted. Counts the responses.
-     */
-    long pollEverySecond(byte[] request) {
-        long answers = 0;
-        long began = System.nanoTime();
-        long apart = 1_000_000_000L / connections.size();
-        try {
-            while (true) {
-                SocketChannel connection = connections.get((int) (answers % connections.size()));
-                connection.write(ByteBuffer.wrap(request));
-                connection.read(answer.clear());
-                answers++;
-                long ahead = began + answers * apart - System.nanoTime();
-                if (ahead > 0) {
-                    Thread.sleep(ahead / 1_000_000, (int) (ahead % 1_000_000));
-                }
-            }
-        } catch (InterruptedException | ClosedByInterruptException e) {
-            return answers;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     void ask(byte[] request) throws IOException {

@@ -25,11 +25,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Measures how old the status of 212 polled clusters gets, and what watching them costs. All inventory entries name one
  * real Cassandra node. Not a test: run by the command in {@code docs/development/benchmarks.md}.
  */
+@Timeout(1_800)
 class FleetStatusBenchmark {
 
     private static final Path PLACE = Path.of("target", "bench").toAbsolutePath();
@@ -44,10 +46,26 @@ class FleetStatusBenchmark {
     private static final DatacenterLayout NODE = DatacenterLayout.firstDatacenter("watched", "dc1", "127.11.19", 1);
 
     /** The time in which a job that polls cluster by cluster gets through the fleet. */
-    private static final Duration ROUND = Duration.ofSeconds(10);
+    private static final Duration ROUND = Duration.ofSeconds(15);
 
     @Test
-    void measureFleetStatusPolling() throws Exception {
+    void idle() throws Exception {
+        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE))) {
+            BenchStatements.install(postgres);
+            try (TestInstance convoy = new TestInstance(PLACE.resolve("idle"), postgres.environment())) {
+                var unused = new BenchTenant(convoy);
+                // The server counts as idle a minute after its last audit entry.
+                Sleeper.sleep(WARM_UP.plusSeconds(10));
+                measureCost("idle", convoy, postgres, () -> {
+                    Sleeper.sleep(MEASURED);
+                    return "212 clusters";
+                });
+            }
+        }
+    }
+
+    @Test
+    void watching() throws Exception {
         LabCluster cluster = TestLab.lab().defineCassandraCluster(NODE.cluster(), NODE.orders());
         cluster.start();
         LabAccounts.createRoles(cluster, NODE.datacenter());
@@ -60,6 +78,7 @@ class FleetStatusBenchmark {
     private static void measureBuild(String build, Path jar, boolean hasFleetRoute) throws Exception {
         new DemoDirectory(PLACE).deleteServerData();
         try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE))) {
+            BenchStatements.install(postgres);
             Map<String, String> environment = new HashMap<>(postgres.environment());
             CqlClientConfig login = LabAccounts.operatorLogin(NODE.addresses(), NODE.datacenter());
             environment.put("WATCHED_CQL", login.user() + ":" + login.password());
@@ -116,23 +135,39 @@ class FleetStatusBenchmark {
                 : Duration.ofDays(1);
     }
 
-    @SuppressWarnings("SystemOut")
     private static void measure(String name, TestInstance convoy, TestPostgres postgres, Callable<List<Duration>> polls)
             throws Exception {
+        measureCost(name, convoy, postgres, () -> {
+            List<Duration> ages = polls.call().stream().sorted().toList();
+            return "%d statuses, age p50 %d ms, p99 %d ms, max %d ms"
+                    .formatted(
+                            ages.size(),
+                            ages.get(ages.size() / 2).toMillis(),
+                            ages.get(ages.size() * 99 / 100).toMillis(),
+                            ages.get(ages.size() - 1).toMillis());
+        });
+    }
+
+    @SuppressWarnings("SystemOut")
+    private static void measureCost(String name, TestInstance convoy, TestPostgres postgres, Callable<String> work)
+            throws Exception {
+        BenchStatements statements = new BenchStatements(postgres);
+        statements.reset();
         double convoyBefore = BenchCpuTime.seconds(convoy.process());
+        double compilerBefore = BenchCpuTime.compilerSeconds(convoy.process());
         double postgresBefore = BenchCpuTime.seconds(postgres.process());
         long start = System.nanoTime();
-        List<Duration> ages = polls.call().stream().sorted().toList();
+        String result = work.call();
         double seconds = (System.nanoTime() - start) / 1e9;
         System.out.printf(
                 Locale.ROOT,
-                "BENCH %s: %d statuses, age p50 %d ms, p99 %d ms, max %d ms; Convoy %.3f cores, PostgreSQL %.3f cores%n",
+                "BENCH %s: %s; Convoy %.3f cores (JIT compiler %.3f), PostgreSQL %.3f cores; %d threads; %s%n",
                 name,
-                ages.size(),
-                ages.get(ages.size() / 2).toMillis(),
-                ages.get(ages.size() * 99 / 100).toMillis(),
-                ages.get(ages.size() - 1).toMillis(),
+                result,
                 (BenchCpuTime.seconds(convoy.process()) - convoyBefore) / seconds,
-                (BenchCpuTime.seconds(postgres.process()) - postgresBefore) / seconds);
+                (BenchCpuTime.compilerSeconds(convoy.process()) - compilerBefore) / seconds,
+                (BenchCpuTime.seconds(postgres.process()) - postgresBefore) / seconds,
+                BenchCpuTime.countThreads(convoy.process()),
+                statements.describe(seconds));
     }
 }

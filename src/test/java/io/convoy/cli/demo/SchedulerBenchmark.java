@@ -15,7 +15,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -41,7 +43,8 @@ class SchedulerBenchmark {
     private static final Duration MEASUREMENT = Duration.ofSeconds(Long.getLong("bench.seconds", 20));
     private static final int RUNS = Integer.getInteger("bench.runs", 300);
     private static final int WARM_UP_RUNS = Integer.getInteger("bench.warmup-runs", 400);
-    private static final int STATUS_CLIENTS = Integer.getInteger("bench.pollers", 0);
+    private static final int STATUS_CLIENTS = Integer.getInteger("bench.pollers", 1_000);
+    private static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** A poll is late by the time from the end of the run's wait until its claim is written. */
@@ -84,9 +87,6 @@ class SchedulerBenchmark {
             finishRuns();
             addRuns(convoy, runs, RUNS);
             measure("Convoy, " + RUNS + " runs", convoy.process(), MEASUREMENT);
-            if (STATUS_CLIENTS > 0) {
-                measureWithStatusClients(convoy);
-            }
         }
         execute("truncate bench_poll");
         Process quartz = startPlainQuartz();
@@ -121,7 +121,7 @@ class SchedulerBenchmark {
 
     private TestInstance startConvoy() throws SQLException {
         // The optimising compiler is on, as with ./convoy up.
-        System.setProperty("convoy.demo.compiler", "4");
+        System.setProperty("convoy.demo.compiler", System.getProperty("convoy.demo.compiler", "4"));
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.put("KILL_HOOK", "http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
         environment.put("CONVOY_NODE_STATUS_EVERY", "off");
@@ -160,19 +160,47 @@ class SchedulerBenchmark {
         }
     }
 
-    /** Measures again while each of many clients asks once a second for a cluster status that has not changed. */
-    private void measureWithStatusClients(TestInstance convoy) throws Exception {
-        BenchPollers.prepare(convoy.client());
-        long version = convoy.client().get(BenchPollers.STATUS).path("version").asLong();
-        byte[] request = BenchPollers.get(BenchPollers.STATUS, "If-None-Match: W/\"" + version + "\"");
-        ExecutorService thread = Executors.newSingleThreadExecutor();
-        try (BenchPollers clients = new BenchPollers(convoy.port(), STATUS_CLIENTS)) {
-            long start = System.nanoTime();
-            Future<Long> requests = thread.submit(() -> clients.pollEverySecond(request));
-            measure("Convoy with " + STATUS_CLIENTS + " status clients", convoy.process(), MEASUREMENT);
-            thread.shutdownNow();
-            report("%.0f status requests/s", requests.get() * 1e9 / (System.nanoTime() - start));
+    /** Alternates rounds with and without clients that each poll once a second. */
+    @Test
+    @Timeout(1_800)
+    void polls() throws Exception {
+        try (TestInstance convoy = startConvoy();
+                KillRuns runs = new KillRuns(postgres)) {
+            BenchTenant tenant = new BenchTenant(convoy);
+            addRuns(convoy, runs, RUNS);
+            measureWithStatusClients("warm-up", convoy, tenant, WARM_UP);
+            List<Double> ratios = new ArrayList<>();
+            for (int round = 0; round < ROUNDS; round++) {
+                measure("without clients", convoy.process(), MEASUREMENT);
+                double alone = queryP99();
+                ratios.add(measureWithStatusClients("with clients", convoy, tenant, MEASUREMENT) / alone);
+            }
+            ratios.sort(null);
+            report(
+                    "p99 with / without clients: median %.2f, least %.2f, most %.2f",
+                    ratios.get(ROUNDS / 2), ratios.get(0), ratios.get(ROUNDS - 1));
         }
+    }
+
+    /** Returns the p99 of the runs' lateness, from the time when all clients are connected. */
+    private double measureWithStatusClients(String label, TestInstance convoy, BenchTenant tenant, Duration duration)
+            throws Exception {
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        Future<Double> rate = thread.submit(() -> tenant.poll(STATUS_CLIENTS));
+        double p99;
+        try {
+            Thread.sleep(3_000);
+            measure(label, convoy.process(), duration);
+            p99 = queryP99();
+        } finally {
+            thread.shutdownNow();
+        }
+        report("%.0f status requests/s", rate.get());
+        return p99;
+    }
+
+    private double queryP99() throws SQLException {
+        return queryNumber("select percentile_cont(0.99) within group (order by late_millis) from bench_poll");
     }
 
     /** Returns the polls per second. CPU time is that of the whole process, including its background work. */
@@ -193,7 +221,7 @@ class SchedulerBenchmark {
                 label,
                 rate,
                 queryNumber("select percentile_cont(0.5) within group (order by late_millis) from bench_poll"),
-                queryNumber("select percentile_cont(0.99) within group (order by late_millis) from bench_poll"),
+                queryP99(),
                 queryNumber("select max(late_millis) from bench_poll"),
                 1000 * processSeconds / polls,
                 1000 * compilerSeconds / polls,

@@ -41,7 +41,7 @@ import org.quartz.utils.DBConnectionManager;
 /**
  * The clustered Quartz scheduler that polls runs: one {@link PollRunJob} and one trigger per run, both named by the run's id.
  *
- * <p>It has its own threads and its own lock rows, so that polls cannot delay the recurring jobs in Quarkus' scheduler.
+ * <p>It has its own threads, so that polls cannot delay the recurring jobs in Quarkus' scheduler.
  */
 @Singleton
 class RunScheduler {
@@ -228,3 +228,4 @@ class RunScheduler {
         public void shutdown() {}
     }
 }
+//+imports
