@@ -228,4 +228,3 @@ class RunScheduler {
         public void shutdown() {}
     }
 }
-//+imports

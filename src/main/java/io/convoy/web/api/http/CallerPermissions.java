@@ -4,8 +4,10 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.StoredReasons;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.condition.Condition;
 import jakarta.enterprise.context.RequestScoped;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,18 @@ public class CallerPermissions {
     public boolean hasPermission(Permission permission, ClusterName cluster) {
         return caller.grants().allows(permission, FleetLocation.FLEET)
                 || caller.grants().allows(permission, loadClusterScopes().getOrDefault(cluster, FleetLocation.FLEET));
+    }
+
+    /** Returns the clusters for which the caller has the permission, without loading the inventory again. */
+    public List<Cluster> filterPermitted(Permission permission, List<Cluster> clusters) {
+        if (caller.grants().allows(permission, FleetLocation.FLEET)) {
+            return clusters;
+        }
+        Map<ClusterName, FleetLocation> scopes = scopeResolver.mapScopes(clusters);
+        return clusters.stream()
+                .filter(cluster ->
+                        caller.grants().allows(permission, scopes.getOrDefault(cluster.name(), FleetLocation.FLEET)))
+                .toList();
     }
 
     private Map<ClusterName, FleetLocation> loadClusterScopes() {

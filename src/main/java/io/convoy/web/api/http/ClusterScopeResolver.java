@@ -64,8 +64,12 @@ public class ClusterScopeResolver {
     }
 
     Map<ClusterName, FleetLocation> loadAllScopes() {
+        return mapScopes(inventory.listClusters());
+    }
+
+    Map<ClusterName, FleetLocation> mapScopes(List<Cluster> clusters) {
         Map<ClusterName, String> waves = loadWaveNames();
-        return inventory.listClusters().stream().collect(toMap(Cluster::name, cluster -> toScopes(cluster, waves)));
+        return clusters.stream().collect(toMap(Cluster::name, cluster -> toScopes(cluster, waves)));
     }
 
     private Map<ClusterName, String> loadWaveNames() {

@@ -61,10 +61,9 @@ public class VisibleClusters {
     public List<Cluster> selectClusters(@Nullable String select, Permission permission) {
         ClusterFilter filter = ClusterFilter.selecting(select);
         var summaryFilter = filter.toSummaryPredicate();
-        List<Cluster> permitted = loadClusters().stream()
-                .filter(filter.toSelectorPredicate())
-                .filter(cluster -> permissions.hasPermission(permission, cluster.name()))
-                .toList();
+        List<Cluster> permitted = permissions.filterPermitted(
+                permission,
+                loadClusters().stream().filter(filter.toSelectorPredicate()).toList());
         // Only a selector that names a wave needs the clusters' summaries, which cost several queries.
         if (select == null || !select.contains("wave")) {
             return permitted;
