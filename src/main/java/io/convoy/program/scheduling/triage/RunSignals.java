@@ -10,6 +10,7 @@ import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.NetworkStatus;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlanOutline;
@@ -56,6 +57,7 @@ public final class RunSignals {
                                 && condition.certainty() == Condition.Certainty.OBSERVED)
                 .or(() -> answerIfAny(POSSIBLY, condition -> condition.concern().includesClients()))
                 .or(this::answerIfUnobserved)
+                .or(this::answerIfStopIsForgotten)
                 .or(() -> facts.latency()
                         .map(trend -> NO.because(trend.describe() + " They do not see clients that cannot connect.")))
                 .orElse(UNKNOWN.because(
@@ -85,6 +87,16 @@ public final class RunSignals {
         return clients == NO
                 ? YES.because("Waiting delays the move, and the clusters behind it." + freeze)
                 : POSSIBLY.because("It can if your own monitoring shows healthy clients." + freeze);
+    }
+
+    /** No cluster shows a stopped client, so a restored run knows of a later downtime only once it has passed it again. */
+    private Optional<TriageAnswer> answerIfStopIsForgotten() {
+        boolean isDowntimeAhead = outline().downtimes().stream()
+                .anyMatch(downtime -> facts.state().step() <= downtime.last());
+        return isDowntimeAhead && RestoredRecord.existsIn(facts.notes())
+                ? Optional.of(
+                        UNKNOWN.because("The run was restored from a backup, and may have stopped them after it."))
+                : Optional.empty();
     }
 
     private Optional<TriageAnswer> answerIfUnobserved() {
