@@ -322,8 +322,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
      * could copy the rows of a truncated table back to the old datacenter.
      */
     private String explainIncompleteCopy(ReplicaRemoval removal, StepContext context) {
-        return removal.mayUndoIncompleteCopy(context.notes())
-                        && findBaseline(removal, List.of(), context).isEmpty()
+        return removal.isRollback() && findBaseline(removal, List.of(), context).isEmpty()
                 ? "The rollback may have interrupted its copy. Unless one of its tables was truncated since then, run"
                         + " 'nodetool repair --full " + removal.keyspace() + "' on every node of "
                         + removal.leavingDatacenter()

@@ -6,7 +6,6 @@ import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.notes.BegunDeletion;
 import io.convoy.migration.execution.notes.RestoredRecord;
-import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -97,7 +96,7 @@ record ReplicaRemoval(
      * Lists the replica removals that the step has yet to make and that first need a check that the remaining
      * datacenter has all data. A rollback removes a new datacenter without that check if its data was never verified.
      * Such a datacenter differs from the old one anyway, and no client was directed to it. The record of a restored run
-     * cannot show that, and no record excuses the removal of the only copy.
+     * cannot show that, and no record excuses the removal of the only copy, or one after a {@link SourceOutage}.
      */
     static List<ReplicaRemoval> listPending(
             Step step, Position position, StepContext context, GuardClusterAccess clusterAccess) {
@@ -128,7 +127,10 @@ record ReplicaRemoval(
         boolean hasBegun = BegunDeletion.exists(context.notes(), context.step());
         return pending.stream()
                 .filter(removal -> removal.removesOnlyCopy(layout)
-                        || (!hasBegun && (isRestored || removal.wasOpenedToClients(position.plan(), furthestStep))))
+                        || (!hasBegun
+                                && (isRestored
+                                        || removal.wasOpenedToClients(position.plan(), furthestStep)
+                                        || new SourceOutage(clusterAccess, layout, context).affects(removal))))
                 .toList();
     }
 
@@ -169,10 +171,8 @@ record ReplicaRemoval(
                         + " acknowledged or kept as hints, and that have not reached the datacenter that stays.");
     }
 
-    /** Returns whether this rolls back a restored run, or an amendment's copy. */
-    boolean mayUndoIncompleteCopy(RunNotes notes) {
-        return (initialComparison.purpose() != VerifyDatacenter.Purpose.AFTER_COPY || RestoredRecord.existsIn(notes))
-                && leavingDatacenter.equals(initialComparison.datacenter());
+    boolean isRollback() {
+        return leavingDatacenter.equals(initialComparison.datacenter());
     }
 
     WriteFlow flow() {
