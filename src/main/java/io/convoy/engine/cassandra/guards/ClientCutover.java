@@ -1,5 +1,8 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.engine.cassandra.baseline.OpenLosses;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -11,6 +14,8 @@ import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The move of clients between two datacenters to which a client gate belongs.
@@ -36,6 +41,17 @@ public record ClientCutover(VerifyDatacenter comparison, boolean isRollback) {
     /** Returns the datacenter to which the clients are sent. */
     public String destination() {
         return isRollback ? comparison.source() : comparison.datacenter();
+    }
+
+    OpenLosses findDueLosses(UnprovenRanges unproven, GuardClusterAccess.ReplicaLayout layout) {
+        List<String> keyspaces = comparison().keyspaces();
+        Set<Integer> replicas = keyspaces.stream()
+                .filter(layout.keyspaces()::containsKey)
+                .map(keyspace -> layout.countReplicas(keyspace, destination()))
+                .collect(Collectors.toSet());
+        return unproven.findLosses(
+                        new WriteFlow(origin(), destination()), keyspaces, replicas, UnprovenRanges.Purpose.CLIENTS)
+                .selectDueForClients(unproven.isSmallCluster());
     }
 
     /**

@@ -4,7 +4,6 @@ import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
-import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.CassandraCode;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +32,7 @@ import java.util.stream.Stream;
  *   <li>If the {@link UnprovenRanges} have ranges that are due, the proof compares the datacenters again.
  * </ol>
  *
- * <p>The proof does not apply to the start of stopped clients, which follows a comparison without writes, or to a rollback.
+ * <p>The proof does not apply to a rollback, and to the start of stopped clients only after a {@link DisturbedDowntime}.
  */
 @Singleton
 final class MissedWritesProof implements ClientGateProof {
@@ -84,16 +82,20 @@ final class MissedWritesProof implements ClientGateProof {
 
     @Override
     public boolean appliesTo(ClientGate gate, Position position) {
-        return gate.action() != ClientGate.Action.START
-                && ClientCutover.find(position)
-                        .filter(cutover -> !cutover.isRollback())
-                        .isPresent();
+        return ClientCutover.find(position)
+                .filter(cutover -> !cutover.isRollback())
+                .isPresent();
     }
 
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
         Optional<Watch> stored = context.notes().find(noteKey(context));
+        if (gate.action() == ClientGate.Action.START
+                && stored.isEmpty()
+                && !new DisturbedDowntime(cutover, clusterAccess, context).needsProof()) {
+            return Optional.empty();
+        }
         Optional<Recheck> recheck = stored.flatMap(Watch::recheck);
         Optional<Outcome> comparing = recheck.flatMap(started ->
                 cutover.compare(started.keyspaces(), started.isFull(), started.reason(), clusterAccess, context));
@@ -135,6 +137,9 @@ final class MissedWritesProof implements ClientGateProof {
     /** An open gate already shows that no node of either datacenter is down, or is known to have lost a hint. */
     @Override
     public Optional<String> findReturnObstacle(Position position, StepContext context) {
+        if (position.findClientGate().orElseThrow().action() == ClientGate.Action.START) {
+            return Optional.empty();
+        }
         ClientCutover back =
                 new ClientCutover(ClientCutover.find(position).orElseThrow().comparison(), true);
         Ring ring = clusterAccess.readReplicaLayout(context.cluster()).ring();
@@ -193,7 +198,7 @@ final class MissedWritesProof implements ClientGateProof {
             unproven.recordVanishedHints(cutover.origin());
             return startRecheck("Hints were written and never delivered", true, current, reading, cutover, context);
         }
-        OpenLosses due = findDueLosses(unproven, layout, cutover);
+        OpenLosses due = cutover.findDueLosses(unproven, layout);
         return due.isEmpty()
                 ? Optional.empty()
                 : startRecheck(
@@ -234,21 +239,6 @@ final class MissedWritesProof implements ClientGateProof {
                 .filter(datacenter -> !datacenter.getKey().equals(cutover.destination()))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
-    }
-
-    private static OpenLosses findDueLosses(
-            UnprovenRanges unproven, GuardClusterAccess.ReplicaLayout layout, ClientCutover cutover) {
-        List<String> keyspaces = cutover.comparison().keyspaces();
-        Set<Integer> replicas = keyspaces.stream()
-                .filter(layout.keyspaces()::containsKey)
-                .map(keyspace -> layout.countReplicas(keyspace, cutover.destination()))
-                .collect(Collectors.toSet());
-        return unproven.findLosses(
-                        new WriteFlow(cutover.origin(), cutover.destination()),
-                        keyspaces,
-                        replicas,
-                        UnprovenRanges.Purpose.CLIENTS)
-                .selectDueForClients(unproven.isSmallCluster());
     }
 
     private static Outcome awaitDelivery(Duration wait, ClientCutover cutover) {

@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.verify;
 
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
+import io.convoy.engine.cassandra.baseline.DowntimeBound;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
@@ -16,7 +17,6 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +43,6 @@ record ComparisonScopes(
 
     private static final NoteKey<AcceptedTables> ACCEPTED_TABLES_KEY =
             new NoteKey<>("accepted-tables", AcceptedTables.class);
-
-    /** How long stopped clients wait for a full pass, unless the target has its own bound. */
-    private static final Duration LONGEST_PASS_IN_DOWNTIME = Duration.ofMinutes(15);
 
     /** The tables whose last comparison left out rows that changed too often. */
     record AcceptedTables(Set<String> tables) {}
@@ -176,12 +173,7 @@ record ComparisonScopes(
     }
 
     private boolean isPassShort(UnprovenRanges unproven) {
-        return unproven.isSmallCluster()
-                && (!isStandstill()
-                        || unproven.canCompareAllWithin(context.cluster()
-                                .target()
-                                .flatMap(target -> target.clients().longestDowntime())
-                                .orElse(LONGEST_PASS_IN_DOWNTIME)));
+        return isStandstill() ? DowntimeBound.allowsFullPass(context.cluster(), unproven) : unproven.isSmallCluster();
     }
 
     private OpenLosses findLosses(UnprovenRanges unproven, Purpose purpose) {

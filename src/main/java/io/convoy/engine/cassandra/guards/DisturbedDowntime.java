@@ -1,0 +1,49 @@
+package io.convoy.engine.cassandra.guards;
+
+import io.convoy.engine.cassandra.baseline.DowntimeBound;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.ring.Peer;
+import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.run.StepContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Tells whether the new datacenter may have missed writes since the comparison for which its clients were stopped. That
+ * takes a replaced node, or the clients of a further datacenter, which keep writing. Stopped clients wait for another
+ * comparison only if it is short.
+ */
+record DisturbedDowntime(ClientCutover cutover, GuardClusterAccess clusterAccess, StepContext context) {
+
+    boolean needsProof() {
+        return UnprovenRanges.find(context.notes())
+                        .filter(unproven -> DowntimeBound.allowsFullPass(context.cluster(), unproven))
+                        .isPresent()
+                && isDisturbed();
+    }
+
+    private boolean isDisturbed() {
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        Ring ring = layout.ring();
+        List<Peer> downNodes = clusterAccess.listDownNodes(context.cluster(), ring);
+        List<String> liveNodes = ring.peers().stream()
+                .filter(node -> !downNodes.contains(node))
+                .map(Peer::address)
+                .toList();
+        UnprovenRanges unproven = UnprovenRanges.observe(
+                context.notes(), clusterAccess.readHintLossSnapshot(context.cluster(), liveNodes, context.now()), ring);
+        Instant copyStart = unproven.findCopyStart(cutover.destination()).orElse(Instant.EPOCH);
+        Set<String> writers = ring.peers().stream()
+                .map(Peer::datacenter)
+                .filter(datacenter -> !datacenter.equals(cutover.origin())
+                        && !datacenter.equals(cutover.destination())
+                        && !unproven.isIdleSince(datacenter, copyStart))
+                .collect(Collectors.toSet());
+        return downNodes.stream().anyMatch(node -> writers.contains(node.datacenter()))
+                || cutover.findDueLosses(unproven, layout).losses().stream()
+                        .anyMatch(loss -> !loss.datacenter().equals(cutover.origin())
+                                && (loss.needsRepair() || !writers.isEmpty()));
+    }
+}
