@@ -18,6 +18,7 @@ import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,8 +63,9 @@ final class UnprovenRangesWatcher implements RunWatcher {
                 .map(PlannedStep::apply)
                 .toList();
         Set<String> datacenters = Stream.concat(
-                        position.startedSteps(CassandraStep.RebuildDatacenter.class)
-                                .map(CassandraStep.RebuildDatacenter::datacenter),
+                        position.startedSteps(Step.class)
+                                .flatMap(step -> step.traits().stream(StepTrait.Rebuilds.class))
+                                .map(StepTrait.Rebuilds::datacenter),
                         position.startedSteps(VerifyDatacenter.class).map(VerifyDatacenter::datacenter))
                 .collect(Collectors.toSet());
         if (datacenters.isEmpty()
