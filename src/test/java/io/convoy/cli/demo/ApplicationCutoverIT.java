@@ -1,5 +1,10 @@
 package io.convoy.cli.demo;
 
+import static io.convoy.cli.demo.ExistingClusterRig.FILES;
+import static io.convoy.cli.demo.ExistingClusterRig.FROM;
+import static io.convoy.cli.demo.ExistingClusterRig.NEW;
+import static io.convoy.cli.demo.ExistingClusterRig.OLD;
+import static io.convoy.cli.demo.ExistingClusterRig.TO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -7,19 +12,12 @@ import static org.awaitility.Awaitility.await;
 import io.convoy.engine.kafka.existing.TenantCluster;
 import io.convoy.engine.kafka.twoclusters.KafkaClusterPair;
 import io.convoy.inventory.applications.Application;
-import io.convoy.lab.files.LabFiles;
-import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.servers.LabKafkaClientFactory;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -48,32 +45,10 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApplicationCutoverIT {
 
-    private static final DemoDirectory DIRECTORY = new DemoDirectory(TestLab.DIRECTORY);
-    private static final Path FILES = TestLab.DIRECTORY.resolve("applications");
-    private static final String FROM = "dc_from";
-    private static final String TO = "dc_to";
-    private static final String OLD = KafkaClusterPair.SOURCE.bootstrapServers();
-    private static final String NEW = TenantCluster.bootstrapServers();
     private static final int LAG = 50_000;
     private static final int PORTION = 1_234;
     private static final int UNLIMITED = Integer.MAX_VALUE;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final String INVENTORY = """
-            apiVersion: convoy/v1
-            kind: Inventory
-            fleet: lab
-            defaults: {environment: development, provider: lab, region: loopback}
-            clusters:
-              - name: ledger
-                kind: kafka
-                version: 4.3.1
-                metadata: {mode: kraft}
-                datacenters: [{name: dc_from, nodes: [{name: dc-from-1, address: 127.22.1.1, rack: dc_from-r1}]}]
-                access: {contactPoints: ["127.22.1.1:9092"]}
-                target:
-                  strategy: kafka-mirror-maker
-                  clientsQuiet: 10s
-            """;
     private static final String APPLICATIONS = """
             applications:
               - {name: shop, owner: {team: sales}, clusters: [ledger], writes: [visits]}
@@ -87,25 +62,14 @@ class ApplicationCutoverIT {
     private final ClientProcess counter = new ClientProcess(FILES, "counter");
     private final ClientProcess reports = new ClientProcess(FILES, "reports");
     private final ClientProcess audit = new ClientProcess(FILES, "audit");
-    private final Deque<AutoCloseable> resources = new ArrayDeque<>(List.of(visits, orders, counter, reports, audit));
+    private final ExistingClusterRig rig = new ExistingClusterRig(visits, orders, counter, reports, audit);
     private TenantCluster destination;
     private TestConvoy convoy;
     private int runCount;
 
     @BeforeAll
     void startClustersAndApplications() throws Exception {
-        DIRECTORY.deleteServerData();
-        LabFiles.deleteTree(FILES);
-        Files.createDirectories(FILES);
-        resources.add(KafkaClusterPair::deleteNodes);
-        destination = TenantCluster.start("*", () -> {
-            TestLab.stopSource();
-            KafkaLayout source = KafkaLayout.newCluster("ledger", FROM, "127.22.1", 1)
-                    .withSettings(ClicksAndViews.SINGLE_BROKER_SETTINGS);
-            TestLab.lab().defineKafkaCluster(source.cluster(), source.orders()).start();
-            return source;
-        });
-        resources.add(destination);
+        destination = rig.startClusters();
         KafkaClusterPair.createTopic("visits", NumberProducer.PARTITIONS, Map.of());
         KafkaClusterPair.createTopic("orders", NumberProducer.PARTITIONS, Map.of());
         KafkaClusterPair.createTopic("counts", 1, Map.of("cleanup.policy", "compact"));
@@ -114,21 +78,14 @@ class ApplicationCutoverIT {
         counter.startCounter(OLD);
         reports.startReader(OLD, "visits", PORTION);
         audit.startReader(OLD, "orders", UNLIMITED);
-        convoy = new TestConvoy(
-                DIRECTORY,
-                KafkaClusterPair.SOURCE.cluster(),
-                Map.of(
-                        "CONVOY_SECRETS_DIRECTORIES",
-                        TestLab.DIRECTORY.resolve("lab-secrets").toString()));
-        resources.addFirst(convoy);
-        convoy.importInventory((INVENTORY + TenantCluster.targetYaml().indent(6)).getBytes(StandardCharsets.UTF_8));
+        convoy = rig.startConvoy("strategy: kafka-mirror-maker");
         convoy.client().putYaml("/applications", APPLICATIONS.getBytes(StandardCharsets.UTF_8));
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> sumCounts(OLD) > LAG);
     }
 
     @AfterAll
     void stopEverything() {
-        Assertions.assertAll(resources.stream().map(resource -> resource::close));
+        rig.close();
     }
 
     @Test
@@ -141,7 +98,7 @@ class ApplicationCutoverIT {
         owners.answer("reports", "STOP", FROM, reports::stop);
         owners.answer("reports", "START", TO, () -> reports.startReader(NEW, "visits", PORTION));
         owners.awaitProven("reports");
-        awaitCount(reports, 2 * PORTION);
+        reports.awaitCount(2 * PORTION);
 
         operator.rollBack();
         owners.answer("audit", "START", FROM, () -> {});
@@ -150,8 +107,8 @@ class ApplicationCutoverIT {
 
         assertThat(operator.followToEnd().path("state").asText()).isEqualTo("ROLLED_BACK");
         assertThat(destination.describeAll()).isEqualTo(before);
-        awaitCount(reports, 3 * PORTION);
-        assertConsecutive(reports);
+        reports.awaitCount(3 * PORTION);
+        reports.assertConsecutive();
     }
 
     @Test
@@ -199,7 +156,7 @@ class ApplicationCutoverIT {
         owners.answer("audit", "START", to, () -> {
             int before = audit.readNumbers().size();
             audit.startReader(servers, "orders", UNLIMITED);
-            awaitCount(audit, before + 1);
+            audit.awaitCount(before + 1);
         });
     }
 
@@ -226,36 +183,19 @@ class ApplicationCutoverIT {
     private void assertEveryRecordWasProcessedOnce() throws Exception {
         visits.stop();
         orders.stop();
-        awaitCount(reports, visits.count());
-        awaitCount(audit, orders.count());
+        reports.awaitCount(visits.count());
+        audit.awaitCount(orders.count());
         await().atMost(TIMEOUT).until(() -> sumCounts(NEW) >= visits.count());
         for (ClientProcess client : List.of(reports, audit, counter)) {
             client.stop();
         }
-        assertThat(assertConsecutive(reports)).isEqualTo(visits.count());
-        assertThat(assertConsecutive(audit)).isEqualTo(orders.count());
+        assertThat(reports.assertConsecutive()).isEqualTo(visits.count());
+        assertThat(audit.assertConsecutive()).isEqualTo(orders.count());
         assertThat(readCounts(NEW))
                 .isEqualTo(IntStream.range(0, visits.count())
                         .boxed()
                         .collect(Collectors.groupingBy(number -> String.valueOf(number % 10), Collectors.counting())));
         System.out.println(visits.count() + " visits and " + orders.count() + " orders were each processed once");
-    }
-
-    private static void awaitCount(ClientProcess reader, int count) {
-        await().atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(300))
-                .until(() -> reader.readNumbers().size() >= count);
-    }
-
-    /** Asserts that the reader got the numbers of each partition without a gap, a repetition or a swap, and counts them. */
-    private static int assertConsecutive(ClientProcess reader) throws IOException {
-        int[] expected = IntStream.range(0, NumberProducer.PARTITIONS).toArray();
-        List<Integer> numbers = reader.readNumbers();
-        for (int number : numbers) {
-            assertThat(number).isEqualTo(expected[number % expected.length]);
-            expected[number % expected.length] += expected.length;
-        }
-        return numbers.size();
     }
 
     private static long sumCounts(String servers) {

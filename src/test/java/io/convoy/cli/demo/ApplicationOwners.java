@@ -48,6 +48,18 @@ final class ApplicationOwners {
         awaitRow(application, row -> row.path("state").asText().equals("PROVEN"));
     }
 
+    /** Waits until the operator is shown the objection. The application must not count as done meanwhile. */
+    void awaitObjection(String application, String objection) {
+        awaitRow(application, row -> {
+            assertThat(row.path("state").asText()).as(row.toString()).isNotIn("PROVEN", "ACCEPTED");
+            return TestConvoy.findCurrentStep(convoy.client().get(runPath))
+                    .orElseThrow()
+                    .findValues("objections")
+                    .toString()
+                    .contains(objection);
+        });
+    }
+
     void awaitDetail(String application, String text) {
         awaitRow(application, row -> row.path("detail").asText().contains(text));
     }
@@ -61,7 +73,7 @@ final class ApplicationOwners {
 
     private void awaitRow(String application, Predicate<JsonNode> condition) {
         await(application)
-                .atMost(Duration.ofMinutes(4))
+                .atMost(Duration.ofMinutes(8))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> {

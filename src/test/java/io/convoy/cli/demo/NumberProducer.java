@@ -32,6 +32,7 @@ final class NumberProducer implements AutoCloseable {
 
     /** Starts writing, at full speed until the topic has {@code backlog} numbers. */
     void start(String servers, int backlog) {
+        stopSignal.drainPermits();
         FutureTask<Integer> task = new FutureTask<>(() -> produce(servers, backlog));
         work = task;
         new Thread(task, "producer-" + topic).start();
