@@ -41,6 +41,7 @@ public enum CassandraCode implements ConditionCode {
     HINTS_UNDELIVERED(
             Effect.CLOSE_GATE,
             Concern.SCHEDULE,
+            Transience.TRANSIENT,
             "Check the hint delivery",
             "Check that delivery is not paused (`nodetool resumehandoff`), or speed it up with `nodetool sethintedhandoffthrottlekb`."),
 
@@ -176,6 +177,10 @@ public enum CassandraCode implements ConditionCode {
 
     CassandraCode(Effect effect, Concern concern, String title, String remedy) {
         this.definition = new Definition(effect, concern, title, remedy);
+    }
+
+    CassandraCode(Effect effect, Concern concern, Transience transience, String title, String remedy) {
+        this.definition = new Definition(effect, concern, transience, title, remedy);
     }
 
     @Override

@@ -16,7 +16,11 @@ public sealed interface ConditionCode
      * @param title an imperative that "of CLUSTER" can follow, such as "Edit the seed lists"
      * @param remedy whole sentences, with the safe way first
      */
-    record Definition(Effect effect, Concern concern, String title, String remedy) {}
+    record Definition(Effect effect, Concern concern, Transience transience, String title, String remedy) {
+        Definition(Effect effect, Concern concern, String title, String remedy) {
+            this(effect, concern, Transience.LASTING, title, remedy);
+        }
+    }
 
     String name();
 

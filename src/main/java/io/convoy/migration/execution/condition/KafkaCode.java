@@ -29,6 +29,7 @@ public enum KafkaCode implements ConditionCode {
     BACKLOG_TOO_LARGE(
             Effect.CLOSE_GATE,
             Concern.SCHEDULE,
+            Transience.TRANSIENT,
             "Reduce the backlog",
             "Keep the producers running until the mirror or the consumers have caught up."),
 
@@ -199,6 +200,10 @@ public enum KafkaCode implements ConditionCode {
 
     KafkaCode(Effect effect, Concern concern, String title, String remedy) {
         this.definition = new Definition(effect, concern, title, remedy);
+    }
+
+    KafkaCode(Effect effect, Concern concern, Transience transience, String title, String remedy) {
+        this.definition = new Definition(effect, concern, transience, title, remedy);
     }
 
     @Override

@@ -35,6 +35,7 @@ public enum RunCode implements ConditionCode {
     CHECK_FAILED(
             Effect.CLOSE_GATE,
             Concern.UNKNOWN,
+            Transience.LASTING_IF_REPEATED,
             "Check Convoy's access to the servers",
             "Convoy repeats the check. If it keeps failing, correct the error that it reports."),
 
@@ -83,6 +84,7 @@ public enum RunCode implements ConditionCode {
     NODES_UNREADABLE(
             Effect.NEED_PERSON,
             Concern.UNKNOWN,
+            Transience.LASTING_IF_REPEATED,
             "Restore Convoy's access to the nodes",
             "Check that the named nodes run, and that Convoy reaches their ports."),
 
@@ -173,6 +175,10 @@ public enum RunCode implements ConditionCode {
 
     RunCode(Effect effect, Concern concern, String title, String remedy) {
         this.definition = new Definition(effect, concern, title, remedy);
+    }
+
+    RunCode(Effect effect, Concern concern, Transience transience, String title, String remedy) {
+        this.definition = new Definition(effect, concern, transience, title, remedy);
     }
 
     @Override

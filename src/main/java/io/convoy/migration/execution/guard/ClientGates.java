@@ -1,12 +1,11 @@
 package io.convoy.migration.execution.guard;
 
 import io.convoy.common.database.DatabaseFailure;
-import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
-import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.condition.Transience;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.GateClosure;
@@ -153,7 +152,7 @@ public class ClientGates {
         }
         if (objections.isEmpty()) {
             objections = List.of(closure.toObjection());
-            if (!mayPassByItself(blocked.conditions().get(0), wasBlocked)) {
+            if (!Transience.of(blocked.conditions().get(0)).mayPassByItself(wasBlocked)) {
                 instructions.add("If this check is wrong: convoy waive "
                         + context.cluster().name() + " " + closure.toObjection().name() + " --reason REASON");
             }
@@ -165,14 +164,6 @@ public class ClientGates {
                 markClosed(blocked.progress(), closure),
                 OperatorRequest.ofCorrection(blocked.conditions().get(0).title(), instructions, objections),
                 blocked.checkAgainAfter());
-    }
-
-    /** A waiver lasts for the whole run, so it is not suggested for a backlog or for one failed read. It is still accepted. */
-    private static boolean mayPassByItself(Condition condition, boolean wasBlocked) {
-        return condition.hasCode(CassandraCode.HINTS_UNDELIVERED)
-                || condition.hasCode(KafkaCode.BACKLOG_TOO_LARGE)
-                || (!wasBlocked
-                        && (condition.hasCode(RunCode.CHECK_FAILED) || condition.hasCode(RunCode.NODES_UNREADABLE)));
     }
 
     private static Outcome.NeedsOperator toNeedsOperator(Outcome obstacle, GateClosure closure) {
