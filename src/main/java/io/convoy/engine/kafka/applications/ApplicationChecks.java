@@ -3,6 +3,8 @@ package io.convoy.engine.kafka.applications;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.services.ConnectMove;
 import io.convoy.engine.kafka.twoclusters.GroupWaivers;
 import io.convoy.migration.execution.notes.StepObjection;
 import java.time.Instant;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads from both clusters what stands against the next stage of one application's move. */
@@ -65,8 +68,38 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
         return topics;
     }
 
+    /** Lists the topics that need only arrive up to the application's stop. Connect's state topics may have any name, but are compacted. */
+    private Set<String> listTopicsAwaitedUntilStop() {
+        if (returnsBehindMirror()) {
+            return Set.of();
+        }
+        Set<String> topics = poll.graph().listSharedDeadLetters(application);
+        if (!application.connectClusters().isEmpty()) {
+            poll.clusters().listTopics(from()).stream()
+                    .filter(TopicDefinition::isCompacted)
+                    .forEach(topic -> topics.add(topic.name()));
+        }
+        return topics;
+    }
+
+    private List<StepObjection> checkConnect(Function<ConnectMove, List<StepObjection>> check) {
+        return LastRecords.withoutWaived(
+                application.connectClusters().stream()
+                        .map(service -> new ConnectMove(
+                                service, poll.context(), poll.clusters().openServices()))
+                        .map(check)
+                        .flatMap(List::stream)
+                        .toList(),
+                poll.context());
+    }
+
+    List<StepObjection> recordConnectors() {
+        return move.isReturning() ? List.of() : checkConnect(ConnectMove::recordConnectors);
+    }
+
     List<StepObjection> checkBeforeAsking() {
         Set<String> awaited = listOrderedTopics();
+        awaited.addAll(listTopicsAwaitedUntilStop());
         if (poll.isMirrored() && !move.isReturning()) {
             poll.graph().listUnit(application).forEach(member -> awaited.addAll(member.reads()));
         }
@@ -85,7 +118,7 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
 
     List<StepObjection> checkBeforeRelease() {
         return join(
-                findRemainingMembers(),
+                join(findRemainingMembers(), StopOffsets.findOutstanding(this, listTopicsAwaitedUntilStop())),
                 join(lastRecords().findOutstanding(listOrderedTopics(), move.since()), findUnreadInput()));
     }
 
@@ -97,6 +130,10 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
     }
 
     private List<StepObjection> findRemainingMembers() {
+        return join(findRemainingConsumers(), checkConnect(connect -> connect.checkStop(from())));
+    }
+
+    private List<StepObjection> findRemainingConsumers() {
         return LastRecords.withoutWaived(
                 listActiveGroups(from()).stream()
                         .map(group -> GroupWaivers.toObjection(
@@ -129,7 +166,7 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
 
     List<StepObjection> checkArrival() {
         return join(
-                findRelapses(),
+                join(findRelapses(), checkConnect(connect -> connect.checkStart(to(), !move.isReturning()))),
                 join(
                         findAbsentGroups(move.subscriptions().keySet()),
                         lastRecords().findGrowing(listAbandonedTopics(), Instant.EPOCH)));

@@ -23,14 +23,23 @@ import java.util.stream.Collectors;
 public final class ApplicationGraph {
 
     private final List<ApplicationUse> applications;
-    private final Set<String> orderedTopics;
+    private final TopicRoles topics;
     private final boolean isMirrored;
     private final Map<String, List<ApplicationUse>> dependencies = new HashMap<>();
     private final Map<String, Set<String>> reachable = new HashMap<>();
 
-    ApplicationGraph(List<ApplicationUse> applications, Set<String> orderedTopics, boolean isMirrored) {
+    /**
+     * The topics that need more than a copy.
+     *
+     * @param ordered those whose order is kept across all their writers
+     * @param sharedDeadLetters those whose order is kept for each of their several writers
+     * @param connectState those in which Kafka Connect keeps its state
+     */
+    record TopicRoles(Set<String> ordered, Set<String> sharedDeadLetters, Set<String> connectState) {}
+
+    ApplicationGraph(List<ApplicationUse> applications, TopicRoles topics, boolean isMirrored) {
         this.applications = List.copyOf(applications);
-        this.orderedTopics = orderedTopics;
+        this.topics = topics;
         this.isMirrored = isMirrored;
     }
 
@@ -57,16 +66,31 @@ public final class ApplicationGraph {
 
     /** Lists the topics whose last record must have arrived before the application may write in the other cluster. */
     public Set<String> listOrderedWrites(ApplicationUse application) {
-        return application.writes().stream()
-                .filter(orderedTopics::contains)
-                .collect(Collectors.toCollection(TreeSet::new));
+        return selectWrites(application, topics.ordered()::contains);
+    }
+
+    /** Lists the dead-letter topics that other applications go on writing while this one moves. */
+    public Set<String> listSharedDeadLetters(ApplicationUse application) {
+        return selectWrites(application, topics.sharedDeadLetters()::contains);
+    }
+
+    /** Lists the topics whose growth shows that the application works. The others also grow while it fails. */
+    Set<String> listOutput(ApplicationUse application) {
+        return selectWrites(
+                application,
+                topic -> !topics.sharedDeadLetters().contains(topic)
+                        && !topics.connectState().contains(topic));
+    }
+
+    private static Set<String> selectWrites(ApplicationUse application, Predicate<String> condition) {
+        return application.writes().stream().filter(condition).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns whether the application writes topics, but none whose growth could only be its own. */
     boolean sharesAllWrites(ApplicationUse application) {
-        Set<String> own = new HashSet<>(application.writes());
+        Set<String> own = listOutput(application);
         select(other -> !other.equals(application)).forEach(other -> own.removeAll(other.writes()));
-        return own.isEmpty() && !application.writes().isEmpty();
+        return own.isEmpty() && !listOutput(application).isEmpty();
     }
 
     /** Returns whether a writer can go back after its release: MirrorMaker runs, and its unit reads nothing that it writes. */
@@ -82,7 +106,10 @@ public final class ApplicationGraph {
     /** Returns false for an application whose instances can change clusters one by one. */
     public boolean needsStop(ApplicationUse application) {
         return application.isWriter()
-                ? application.isProcessor() || !listOrderedWrites(application).isEmpty()
+                ? application.isProcessor()
+                        || !listOrderedWrites(application).isEmpty()
+                        || !listSharedDeadLetters(application).isEmpty()
+                        || !application.connectClusters().isEmpty()
                 : isMirrored;
     }
 

@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.offsets.GroupMove;
 import io.convoy.engine.kafka.offsets.MirrorRoute;
 import io.convoy.engine.kafka.twoclusters.GroupWaivers;
+import io.convoy.inventory.applications.Application;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.applications.ApplicationQuestion;
 import io.convoy.migration.execution.applications.ApplicationStatus;
@@ -148,6 +149,7 @@ final class ApplicationMover {
             poll.store(move().enter(Stage.PENDING, now.truncatedTo(ChronoUnit.MINUTES)));
             dialogue.waitFor(reason.get());
         } else if (passes(checks().checkBeforeAsking(), dialogue::waitFor)
+                && passes(checks().recordConnectors(), dialogue::waitFor)
                 && passes(SeenProducers.observe(checks()), dialogue::waitFor)) {
             leavePending();
         }
@@ -170,6 +172,7 @@ final class ApplicationMover {
         boolean isAnswered =
                 ask(Action.STOP, OwnerInstructions.toStop(checks())).isPresent();
         if (!isAnswered) {
+            checks().recordConnectors();
             // The question is not withdrawn when a predecessor goes back, because the stop may be under way.
             dialogue.observe(findReasonToStay()
                     .map(reason -> "Do not stop it yet. " + reason)
@@ -317,9 +320,14 @@ final class ApplicationMover {
         return move().movedGroups().containsKey(group) == move().isReturning();
     }
 
-    /** After an application has gone back, only a person begins the next attempt. A webhook would begin it at once. */
+    /**
+     * After an application has gone back, only a person begins the next attempt. A webhook would begin it at once. The cluster's
+     * webhook does not know Kafka Connect, and the producers that it stops would wait for Connect's owner.
+     */
     private Optional<String> ask(Action action, String text) {
-        return move().returns() > 0 && !move().isReturning() && action != Action.START
+        boolean hasUnclaimedConnect = Application.isReserved(application.name())
+                && !application.connectClusters().isEmpty();
+        return (move().returns() > 0 || hasUnclaimedConnect) && !move().isReturning() && action != Action.START
                 ? dialogue.askOwner(move().questionKey(), action, text)
                 : dialogue.ask(move().questionKey(), action, text);
     }

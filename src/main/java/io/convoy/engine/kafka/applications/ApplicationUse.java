@@ -1,6 +1,8 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.migration.plan.model.PlannedService;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -10,6 +12,7 @@ import java.util.Set;
  * @param writes the topics that it declares as written, and its internal topics
  * @param internalTopics its changelog and repartition topics, if it uses Kafka Streams
  * @param isWriter whether it produces records, even if none of its topics exists yet
+ * @param connectClusters the Kafka Connect clusters that move as a part of it
  */
 public record ApplicationUse(
         String name,
@@ -17,7 +20,8 @@ public record ApplicationUse(
         Set<String> reads,
         Set<String> writes,
         Set<String> internalTopics,
-        boolean isWriter) {
+        boolean isWriter,
+        List<PlannedService> connectClusters) {
 
     /** Returns whether it both consumes and produces, so that it can run in only one cluster at a time. */
     public boolean isProcessor() {

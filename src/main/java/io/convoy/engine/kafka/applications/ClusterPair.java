@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.GroupMove;
 import io.convoy.engine.kafka.offsets.MirrorRoute;
+import io.convoy.engine.kafka.services.ServiceCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,8 @@ interface ClusterPair {
     List<ProducerTrace> listProducers(String datacenter);
 
     LogReader openLogs(String datacenter);
+
+    ServiceCluster.Factory openServices();
 
     /** Returns the offset up to which MirrorMaker has copied each partition. */
     Function<PartitionId, Optional<Long>> readCopiedOffsets(String source, String destination);

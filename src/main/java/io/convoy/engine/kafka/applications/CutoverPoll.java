@@ -167,8 +167,12 @@ final class CutoverPoll {
 
     /** Returns what a released application has done in the destination, up to this poll. */
     ApplicationProgress observeProgress(ApplicationUse application, boolean isStarted) {
-        return progress.observe(
-                progress.track(application, moveOf(application), listAbandonedTopics(application), isStarted));
+        return progress.observe(progress.track(
+                application,
+                moveOf(application),
+                graph.listOutput(application),
+                listAbandonedTopics(application),
+                isStarted));
     }
 
     boolean hasWebhook(ApplicationUse application) {

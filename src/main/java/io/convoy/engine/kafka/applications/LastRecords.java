@@ -91,7 +91,11 @@ final class LastRecords {
         if (!growing.isEmpty()) {
             return growing;
         }
-        return isMirrored ? findUncopied(selectLogs(topics), 0) : findUnread(topics, group -> true, group -> 0);
+        return findUnarrived(selectLogs(topics));
+    }
+
+    List<StepObjection> findUnarrived(Map<PartitionId, LogSpan> logs) {
+        return isMirrored ? findUncopied(logs, 0) : findUnread(logs, group -> true, group -> 0);
     }
 
     /** Lists the backlogs that would keep an application waiting for long if it stopped now. */

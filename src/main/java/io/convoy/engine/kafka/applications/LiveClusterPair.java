@@ -18,6 +18,7 @@ import io.convoy.engine.kafka.offsets.ContentSampler;
 import io.convoy.engine.kafka.offsets.GroupMove;
 import io.convoy.engine.kafka.offsets.GroupOffsetMover;
 import io.convoy.engine.kafka.offsets.MirrorRoute;
+import io.convoy.engine.kafka.services.ServiceCluster;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.engine.kafka.twoclusters.WriteGrantReleaser;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -69,6 +70,11 @@ final class LiveClusterPair implements ClusterPair {
                 .withAdmin(ProducerReader::new)
                 .sampleProducers()
                 .traces());
+    }
+
+    @Override
+    public ServiceCluster.Factory openServices() {
+        return ServiceCluster.createFactory(connections);
     }
 
     /** A consumer would wait at an open transaction and delay the other applications, so that case is recognised first. */

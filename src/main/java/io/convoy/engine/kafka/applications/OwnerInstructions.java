@@ -56,6 +56,9 @@ final class OwnerInstructions {
             text.append(
                     " First delete the local state directories of Kafka Streams, whose checkpoints fit only one cluster.");
         }
+        if (!application.connectClusters().isEmpty()) {
+            text.append(describeConnectStart(checks));
+        }
         if (isFinal(checks)) {
             text.append(" There is no way back.");
         }
@@ -67,6 +70,18 @@ final class OwnerInstructions {
         }
         checks.move().evidence().forEach(line -> text.append(" ").append(line).append("."));
         return text.toString();
+    }
+
+    private static String describeConnectStart(ApplicationChecks checks) {
+        if (checks.move().isReturning()) {
+            return " Source connectors repeat what they wrote in " + checks.from() + ".";
+        }
+        String prefix = checks.poll().step().prefix().orElse("");
+        return " Kafka Connect keeps its group.id"
+                + (prefix.isEmpty()
+                        ? " and storage topics."
+                        : "; put " + prefix + " before the names of its storage topics.")
+                + " Its sinks take their settings with the prefix 'consumer.'.";
     }
 
     /** The listener is the one that the inventory names; Convoy does not know whether a client uses another. */
@@ -116,6 +131,13 @@ final class OwnerInstructions {
     }
 
     private static String describe(ApplicationUse application) {
+        return describeClients(application)
+                + application.connectClusters().stream()
+                        .map(connect -> " with the " + connect.describe() + " (owner: " + connect.owner() + ")")
+                        .collect(Collectors.joining(" and"));
+    }
+
+    private static String describeClients(ApplicationUse application) {
         return switch (application.name()) {
             case Application.UNCLAIMED ->
                 "the consumers of the groups " + MigrationBlocker.abbreviateList(application.groups());

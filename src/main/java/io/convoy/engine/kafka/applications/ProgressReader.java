@@ -39,7 +39,11 @@ final class ProgressReader {
 
     /** Begins to observe those of the application's groups and topics that are not observed yet. */
     ApplicationProgress track(
-            ApplicationUse application, ApplicationMove move, Set<String> abandonedTopics, boolean isStarted) {
+            ApplicationUse application,
+            ApplicationMove move,
+            Set<String> output,
+            Set<String> abandonedTopics,
+            boolean isStarted) {
         Optional<ApplicationProgress> known = ApplicationProgress.find(context.notes(), application.name());
         Map<String, GroupProgress> groups = new TreeMap<>();
         Map<String, TopicProgress> topics = new TreeMap<>();
@@ -48,22 +52,22 @@ final class ProgressReader {
             progress.topics().forEach(topic -> topics.put(topic.name(), topic));
         });
         Set<String> groupNames = step.prefix().isPresent() ? move.movedGroups().keySet() : application.groups();
-        if (!groups.keySet().containsAll(groupNames) || !topics.keySet().containsAll(application.writes())) {
+        if (!groups.keySet().containsAll(groupNames) || !topics.keySet().containsAll(output)) {
             SourcePaces paces = loadSourcePaces();
             // The poll's snapshot may be older than the offsets that Convoy has committed.
             List<GroupState> committed =
                     groupNames.isEmpty() ? List.of() : clusters.readCurrentGroups(step.destination());
             groupNames.forEach(name -> groups.computeIfAbsent(name, key -> beginGroup(name, move, paces, committed)));
-            application.writes().forEach(name -> topics.computeIfAbsent(name, key -> beginTopic(name, move, paces)));
+            output.forEach(name -> topics.computeIfAbsent(name, key -> beginTopic(name, move, paces)));
         }
-        topics.keySet().retainAll(application.writes());
+        topics.keySet().retainAll(output);
         topics.replaceAll((name, topic) -> new TopicProgress(
                 name, abandonedTopics.contains(name), topic.sourceEnd(), topic.copiedReadings(), topic.growth()));
         ApplicationProgress tracked = new ApplicationProgress(
                 application.name(),
                 known.map(ApplicationProgress::at).orElse(context.now()),
                 isStarted || known.filter(ApplicationProgress::isStarted).isPresent(),
-                application.isProcessor(),
+                application.isProcessor() && application.connectClusters().isEmpty(),
                 List.copyOf(groups.values()),
                 List.copyOf(topics.values()));
         tracked.storeIn(context.notes());

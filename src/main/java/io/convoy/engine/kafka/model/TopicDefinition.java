@@ -20,6 +20,10 @@ public record TopicDefinition(String name, int partitions, int replicationFactor
                     ".*connect.*[-_.](configs?|offsets?|status(es)?|storage)")
             .asMatchPredicate();
 
+    private static final Predicate<String> DEAD_LETTER_NAME = Pattern.compile(
+                    "(?i)(^|[-_.])(dlq|dlt|dead[-_.]?letter(s|queue)?)($|[-_.])")
+            .asPredicate();
+
     static final String MIN_IN_SYNC = "min.insync.replicas";
 
     public TopicDefinition {
@@ -48,6 +52,11 @@ public record TopicDefinition(String name, int partitions, int replicationFactor
     /** Returns whether the topic is named like a changelog or repartition topic of Kafka Streams. */
     public boolean isStreamsTopic() {
         return name.endsWith("-changelog") || name.endsWith("-repartition");
+    }
+
+    /** Returns whether the topic is named like one for records that could not be processed, and keeps every record. */
+    public boolean isDeadLetterTopic() {
+        return DEAD_LETTER_NAME.test(name) && !isCompacted() && !isStreamsTopic();
     }
 
     /** Returns whether the topic is compacted and named like a state topic  of Kafka Connect. */

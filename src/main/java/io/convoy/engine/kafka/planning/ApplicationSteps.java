@@ -4,12 +4,14 @@ import io.convoy.engine.kafka.applications.ApplicationGraph;
 import io.convoy.engine.kafka.applications.ApplicationResolver;
 import io.convoy.engine.kafka.applications.ApplicationUse;
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.services.ServiceFinder;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.model.KafkaService;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
+import io.convoy.migration.plan.model.PlannedService;
 import io.convoy.migration.plan.model.StepDraft;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
@@ -17,26 +19,24 @@ import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Builds the steps that move applications one by one, and tells the reviewer how each will move. */
 record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, List<Application> applications) {
 
     /** Kafka Connect names the group of a sink after its connector. */
-    static final String SINK_GROUP_PREFIX = "connect-";
+    private static final String SINK_GROUP_PREFIX = "connect-";
 
+    private static final int LARGE_UNIT = 5;
     private static final Duration TIME_LIMIT = Duration.ofDays(30);
 
     boolean isEmpty() {
         return applications.isEmpty();
-    }
-
-    boolean hasConnect() {
-        return !new ServiceFinder(migration)
-                .listServices(KafkaService.Kind.CONNECT)
-                .isEmpty();
     }
 
     StepDraft moveReaders() {
@@ -68,13 +68,29 @@ record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, 
     }
 
     private MoveApplications toStep(Scope scope) {
+        Optional<List<PlannedService>> connectClusters = Optional.of(
+                        new ServiceFinder(migration).listServices(KafkaService.Kind.CONNECT))
+                .filter(services -> !services.isEmpty());
         return new MoveApplications(
                 migration.source(),
                 migration.destination(),
                 prefix,
                 scope,
                 ordersAllTopics() ? TopicSelection.ALL : TopicSelection.COMPACTED,
-                hasConnect() ? Optional.of(SINK_GROUP_PREFIX) : Optional.empty());
+                connectClusters.map(services -> SINK_GROUP_PREFIX),
+                connectClusters.filter(services -> prefix.isPresent()),
+                Optional.of(listDeadLetterTopics()).filter(topics -> !topics.isEmpty()));
+    }
+
+    /** An inventory that states the order has decided for these topics too. */
+    private List<String> listDeadLetterTopics() {
+        return ordersAllTopics() && migration.orderMatters().isEmpty()
+                ? migration.topics().stream()
+                        .filter(TopicDefinition::isDeadLetterTopic)
+                        .map(TopicDefinition::name)
+                        .sorted()
+                        .toList()
+                : List.of();
     }
 
     private boolean ordersAllTopics() {
@@ -92,6 +108,11 @@ record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, 
                                 .orElse(List.of()));
         List<Finding> findings = new ArrayList<>();
         graph.applications().forEach(application -> findings.add(describeMove(application, graph)));
+        graph.applications().stream()
+                .map(graph::listUnit)
+                .filter(unit -> unit.size() >= LARGE_UNIT)
+                .distinct()
+                .forEach(unit -> findings.add(describeLargeUnit(unit, graph)));
         if (!prefix.orElse("").isEmpty()) {
             findings.add(new OrderedSwitchSteps(migration, prefix).describeOrder());
         } else if (!ordersAllTopics()) {
@@ -104,6 +125,30 @@ record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, 
         return findings;
     }
 
+    private static Finding describeLargeUnit(List<ApplicationUse> unit, ApplicationGraph graph) {
+        Set<String> written = new HashSet<>();
+        Set<String> shared = new TreeSet<>();
+        for (ApplicationUse member : unit) {
+            for (String topic : graph.listOrderedWrites(member)) {
+                if (!written.add(topic)) {
+                    shared.add(topic);
+                }
+            }
+        }
+        return new Finding(
+                Severity.WARNING,
+                "common stop",
+                describe(
+                                unit.size() + " applications must all stop before any of them starts: ",
+                                unit.stream().map(ApplicationUse::name).toList())
+                        + describe("Several of them write the ordered topics ", shared)
+                        + "The slowest owner decides how long all are down.",
+                "Agree on one time with their owners."
+                        + (shared.isEmpty()
+                                ? ""
+                                : " If these topics need no order, set target.orderMatters: false, and list those that do under the applications' key 'ordered'."));
+    }
+
     private Finding describeMove(ApplicationUse application, ApplicationGraph graph) {
         List<String> unit = graph.listUnit(application).stream()
                 .filter(member -> !member.equals(application))
@@ -111,6 +156,14 @@ record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, 
                 .toList();
         String message = describe("Its groups are ", application.groups())
                 + describe("It writes ", application.writes())
+                + describe(
+                        "Its records stay in order, but may overtake those of other writers, in ",
+                        graph.listSharedDeadLetters(application))
+                + describe(
+                        "It includes the ",
+                        application.connectClusters().stream()
+                                .map(PlannedService::describe)
+                                .toList())
                 + describe(
                         "It moves after ",
                         graph.listPredecessors(application).stream()
@@ -126,6 +179,9 @@ record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, 
                 message,
                 isUnclaimed
                         ? "No application claims these clients, so an operator moves them together. If one of them both reads and writes, declare it."
+                                + (application.connectClusters().isEmpty()
+                                        ? ""
+                                        : " To move Kafka Connect by itself, declare an application with its workers' group and its source connectors' topics.")
                         : "Check that it declares every topic that it writes, because Convoy cannot see who writes a topic.");
     }
 

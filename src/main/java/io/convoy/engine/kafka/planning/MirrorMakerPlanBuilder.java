@@ -132,20 +132,14 @@ public final class MirrorMakerPlanBuilder {
         MeasurementSteps measurements = MeasurementSteps.ofTwoClusters(source, target);
         steps.add(measurements.measureBefore("topics"));
         steps.addAll(mirroringSteps());
-        steps.addAll(services.stopConnectWithConsumers());
         if (applications.isEmpty()) {
+            steps.addAll(services.stopConnectWithConsumers());
             steps.addAll(consumerStopSteps());
             steps.addAll(orderedSwitch.awaitStreamsState());
             steps.addAll(services.startConnect());
             steps.addAll(consumerStartSteps());
         } else {
-            if (applications.hasConnect()) {
-                steps.add(translationStep(
-                        "translate-sinks",
-                        "the sinks of Kafka Connect their",
-                        Optional.of(ApplicationSteps.SINK_GROUP_PREFIX)));
-            }
-            steps.addAll(services.startConnect());
+
             steps.add(applications.moveReaders());
         }
         steps.addAll(pointOfNoReturnSteps());
@@ -271,16 +265,15 @@ public final class MirrorMakerPlanBuilder {
                         .withTimeLimit(Duration.ofDays(1))
                         .withReason("A forgotten group would keep reading from a cluster that gets no new records.")
                         .notUndone("This step changes nothing."),
-                translationStep("translate-groups", "every group its", Optional.empty()));
+                translationStep());
     }
 
-    private StepDraft translationStep(String slug, String recipient, Optional<String> groupPrefix) {
-        TranslateGroups translation =
-                new TranslateGroups(source, target, mirror.prefix(), TRANSLATION_INTERVAL, groupPrefix);
+    private StepDraft translationStep() {
+        TranslateGroups translation = new TranslateGroups(source, target, mirror.prefix(), TRANSLATION_INTERVAL);
         return StepDraft.of(
                         "consumers",
-                        slug,
-                        "Give " + recipient + " offsets in " + target,
+                        "translate-groups",
+                        "Give every group its offsets in " + target,
                         translation,
                         TwoClusterSteps.CHECK_DURATION)
                 .withTimeLimit(Duration.ofDays(1))

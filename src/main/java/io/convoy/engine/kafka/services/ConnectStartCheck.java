@@ -44,24 +44,26 @@ record ConnectStartCheck(StartService step, StepContext context, ServiceCluster.
             return owner().awaitAction(instruction(), String.valueOf(e.getMessage()));
         }
         Map<String, String> problems = before.findProblems(after, step.prefix().isPresent());
-        List<StepObjection> objections = problems.entrySet().stream()
-                .map(problem -> StepObjection.waivable(
-                        "client",
-                        step.service().name() + "/" + problem.getKey(),
-                        "The connector " + problem.getValue()))
-                .toList();
+
         return StepObjections.raise(
                         KafkaCode.CONNECTORS_NOT_RUNNING,
                         context,
                         "Waiting for " + step.service().owner() + ": connectors of "
                                 + step.service().name() + " do not run in " + step.datacenter(),
-                        objections,
+                        toObjections(step.service(), problems),
                         ServiceBaseline.POLL_INTERVAL)
                 .orElseGet(() -> Outcome.done(describeRunning() + " with its "
                         + Plurals.format(before.byName().size(), "connector")
                         + (problems.isEmpty()
                                 ? ""
                                 : ", except for the waived " + String.join(", ", problems.keySet()))));
+    }
+
+    static List<StepObjection> toObjections(PlannedService service, Map<String, String> problemsByConnector) {
+        return problemsByConnector.entrySet().stream()
+                .map(problem -> StepObjection.waivable(
+                        "client", service.name() + "/" + problem.getKey(), "The connector " + problem.getValue()))
+                .toList();
     }
 
     private Outcome checkGroup() {

@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The schemas of a registry, including soft-deleted ones, keyed by {@code SUBJECT/VERSION}. */
-record SchemaCatalog(Map<String, Schema> versions) {
+public record SchemaCatalog(Map<String, Schema> versions) {
 
     static final SchemaCatalog EMPTY = new SchemaCatalog(Map.of());
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-    SchemaCatalog {
+    public SchemaCatalog {
         versions = Collections.unmodifiableMap(new TreeMap<>(versions));
     }
 

@@ -6,7 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import java.util.List;
 
 /** The read operations on one Kafka cluster that are needed to move a Kafka Connect cluster or a schema registry. */
-interface ServiceCluster {
+public interface ServiceCluster {
 
     String readClusterId();
 

@@ -97,7 +97,7 @@ public final class ServiceFinder {
                 + findGroup(service.name())
                         .map(group -> " runs on " + MigrationBlocker.abbreviateList(group.memberHosts()))
                         .orElse(" has no running group of this name")
-                + ". Its owner, " + service.owner() + ", moves it in two steps of this plan. ";
+                + ". Its owner, " + service.owner() + ", stops and moves it when the run asks.  ";
         boolean isConnect = service.kind() == KafkaService.Kind.CONNECT;
         if (findListed(service.name()).flatMap(KafkaService::url).isPresent()) {
             return new Finding(

@@ -198,7 +198,7 @@ public sealed interface TwoClusterStep extends Step {
      *
      * @param prefix the name prefix of copied topics, or an empty string if topics keep their names
      * @param apart zero for a rehearsal, which commits nothing; otherwise the time between two attempts
-     * @param groupPrefix limits the step to the groups whose names start with it
+     * @param groupPrefix limits the step to the groups whose names start with it; only Convoy 0.3.0 planned that
      */
     record TranslateGroups(
             String source, String destination, String prefix, Duration apart, Optional<String> groupPrefix)
@@ -246,7 +246,9 @@ public sealed interface TwoClusterStep extends Step {
      *
      * @param prefix the name prefix of MirrorMaker's copies, which may be an empty string; absent in a drain-out
      * @param ordered the topics whose order is kept, besides those of Kafka Streams and those that an application names
-     * @param sinkGroupPrefix the beginning of the names of the groups that move with Kafka Connect instead
+     * @param sinkGroupPrefix the beginning of the names of the groups that move with Kafka Connect
+     * @param connectClusters the Connect clusters that move as applications; absent if they have steps of their own
+     * @param deadLetterTopics the topics in which only each writer's own records stay in order
      */
     record MoveApplications(
             String source,
@@ -254,7 +256,9 @@ public sealed interface TwoClusterStep extends Step {
             Optional<String> prefix,
             Scope scope,
             TopicSelection ordered,
-            Optional<String> sinkGroupPrefix)
+            Optional<String> sinkGroupPrefix,
+            Optional<List<PlannedService>> connectClusters,
+            Optional<List<String>> deadLetterTopics)
             implements TwoClusterStep {
 
         /** Which applications move, and where. */

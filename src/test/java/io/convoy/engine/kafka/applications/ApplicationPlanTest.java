@@ -25,6 +25,7 @@ import io.convoy.migration.plan.model.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,11 +72,36 @@ class ApplicationPlanTest {
     }
 
     @Test
-    void theSinksOfKafkaConnectGetTheirOffsetsWhileItIsStopped() {
-        assertThat(listSteps(
-                        MirrorMakerPlanBuilder.build("fleet", ServicePlanTest.withConnectAndRegistry(), APPLICATIONS)))
-                .containsSequence(
-                        "stop-service-cdc-orders", "translate-sinks", "start-service-cdc-orders", "move-consumers");
+    void kafkaConnectMovesWithTheWriters() {
+        ChangePlan plan = MirrorMakerPlanBuilder.build("fleet", ServicePlanTest.withConnectAndRegistry(), APPLICATIONS);
+
+        assertThat(listSteps(plan)).containsSequence("follow-groups", "move-consumers");
+        assertThat(plan.findings())
+                .filteredOn(finding -> finding.subject().equals("application unclaimed-producers"))
+                .singleElement()
+                .asString()
+                .contains("CDC orders");
+        assertThat(PlanSerializer.fromYaml(PlanSerializer.toYaml(plan))).isEqualTo(plan);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                 | orders.DLT   | delete  | false
+            ''                 | dead-letters | delete  | false
+            ''                 | dlq          | compact | true
+            ''                 | handlq       | delete  | true
+            orderMatters: true | dlq          | delete  | true
+            """)
+    void manyWritersOfOneTopicGetAWarningUnlessItHoldsDeadLetters(
+            String key, String topic, String policy, boolean stopTogether) {
+        List<Application> writers = CutoverRig.parse(IntStream.range(0, 5)
+                .mapToObj(index -> "app" + index + ", writes: [" + topic + "]")
+                .toArray(String[]::new));
+
+        assertThat(MirrorMakerPlanBuilder.build("fleet", withTopic(key, topic, policy), writers)
+                        .findings())
+                .filteredOn(finding -> finding.subject().equals("common stop"))
+                .hasSize(stopTogether ? 1 : 0);
     }
 
     @ParameterizedTest

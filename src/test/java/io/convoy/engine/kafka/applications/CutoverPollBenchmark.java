@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.GroupMove;
 import io.convoy.engine.kafka.offsets.MirrorRoute;
+import io.convoy.engine.kafka.services.ServiceCluster;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -119,6 +120,11 @@ class CutoverPollBenchmark implements ClusterPair {
     @Override
     public List<ProducerTrace> listProducers(String datacenter) {
         return List.of();
+    }
+
+    @Override
+    public ServiceCluster.Factory openServices() {
+        return new FakeClusterPair().openServices();
     }
 
     @Override

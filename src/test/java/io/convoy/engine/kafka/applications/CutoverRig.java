@@ -23,6 +23,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
+import io.convoy.migration.plan.model.PlannedService;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
@@ -44,6 +45,7 @@ final class CutoverRig {
     Runnable beforePoll = () -> {};
     Scope scope = Scope.ALL;
     TopicSelection ordered = TopicSelection.ALL;
+    Optional<List<PlannedService>> connectClusters = Optional.empty();
     Optional<String> confirmation = Optional.empty();
 
     private final Optional<String> prefix;
@@ -89,7 +91,16 @@ final class CutoverRig {
         beforePoll.run();
         return new MoveApplicationsHandler(name -> applications, clusterFactory)
                 .advance(
-                        new MoveApplications(OLD, NEW, prefix, scope, ordered, Optional.of("connect-")), nextContext());
+                        new MoveApplications(
+                                OLD,
+                                NEW,
+                                prefix,
+                                scope,
+                                ordered,
+                                Optional.of("connect-"),
+                                connectClusters,
+                                Optional.of(List.of("dlq"))),
+                        nextContext());
     }
 
     /** Polls until the step is done, or for long enough that whatever remains is overdue. */

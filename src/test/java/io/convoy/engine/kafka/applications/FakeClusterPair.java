@@ -11,6 +11,8 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.GroupMove;
 import io.convoy.engine.kafka.offsets.MirrorRoute;
+import io.convoy.engine.kafka.services.ServiceCluster;
+import io.convoy.engine.kafka.services.ServiceWorld;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +35,8 @@ final class FakeClusterPair implements ClusterPair {
     final Set<String> untranslatableGroups = new HashSet<>();
 
     final List<ProducerTrace> producers = new ArrayList<>();
+    final ServiceWorld.ImitatedKafka oldServices = new ServiceWorld.ImitatedKafka(OLD);
+    final ServiceWorld.ImitatedKafka newServices = new ServiceWorld.ImitatedKafka(NEW);
     boolean isDestinationDown;
 
     private final Set<String> movedGroups = new HashSet<>();
@@ -113,6 +117,11 @@ final class FakeClusterPair implements ClusterPair {
     @Override
     public List<ProducerTrace> listProducers(String datacenter) {
         return producers;
+    }
+
+    @Override
+    public ServiceCluster.Factory openServices() {
+        return (cluster, side) -> side.equals(OLD) ? oldServices : newServices;
     }
 
     @Override

@@ -155,6 +155,21 @@ class MirroredApplicationsTest {
     }
 
     @Test
+    void aWriterOfASharedDeadLetterTopicWaitsOnlyForTheRecordsUpToItsStop() {
+        clusters.createTopic("dlq", "delete");
+        rig.declare("shop, writes: [orders, dlq]", MAIL, "till, writes: [dlq]");
+        rig.beforePoll = () -> clusters.write(OLD, "dlq", 1);
+        rig.answer("till", "STOP");
+        assertThat(rig.objections()).containsExactly("order:dlq");
+
+        clusters.copyAll();
+        rig.answer("till", "START");
+
+        assertThat(rig.objections()).isEmpty();
+        assertThat(rig.status("till").state().isDone()).isTrue();
+    }
+
+    @Test
     void applicationsThatShareAGroupBothWaitForItsOffsets() {
         rig.declare(SHOP, MAIL, "sms, groups: [mail]");
         rig.answer("sms", "STOP");

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 
 /** Polls the real handlers of the service steps against two imitated Kafka clusters, {@code old} and {@code new}. */
-final class ServiceWorld {
+public final class ServiceWorld {
 
     final ImitatedKafka source = new ImitatedKafka("old-id");
     final ImitatedKafka destination = new ImitatedKafka("new-id");
@@ -107,14 +107,14 @@ final class ServiceWorld {
     }
 
     /** A Kafka cluster with one service group and one schemas topic. */
-    static final class ImitatedKafka implements ServiceCluster {
+    public static final class ImitatedKafka implements ServiceCluster {
 
-        List<String> memberHosts = List.of();
+        public List<String> memberHosts = List.of();
 
         private final String id;
         private final Map<String, SchemaCatalog.Schema> schemas = new TreeMap<>();
 
-        ImitatedKafka(String id) {
+        public ImitatedKafka(String id) {
             this.id = id;
         }
 

@@ -253,6 +253,8 @@ class InterruptionTest {
                         Optional.empty(),
                         TwoClusterStep.MoveApplications.Scope.ALL,
                         TopicSelection.ALL,
+                        Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
             case REBUILD ->
                 planOnly(new CassandraStep.RebuildDatacenter(

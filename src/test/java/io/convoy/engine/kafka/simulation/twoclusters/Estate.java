@@ -19,6 +19,7 @@ final class Estate {
     static final String AUDIT = "audit";
     static final String PROFILES = "profiles";
     static final String INVOICES = "invoices";
+    static final String DEAD_LETTERS = "dead-letters";
     static final String OTHER_TENANT = "other-tenant";
     static final String ANALYST = "User:analyst";
     static final String INTERN = "User:intern";
@@ -97,6 +98,11 @@ final class Estate {
             source.createTopic(INVOICES, 1, options.brokers(), Map.of());
             addClient("billing", List.of(ORDERS), List.of(INVOICES));
             archive.reads.add(INVOICES);
+        }
+        if (options.hasDeadLetters()) {
+            source.createTopic(DEAD_LETTERS, 1, options.brokers(), Map.of());
+            List.of("till", "kiosk").forEach(name -> addClient(name, List.of(), List.of(DEAD_LETTERS)));
+            archive.reads.add(DEAD_LETTERS);
         }
         if (options.hasCache()) {
             addClient("search", List.of(PROFILES), List.of()).isCache = true;

@@ -83,7 +83,17 @@ record MoveOptions(String strategy, Chosen chosen) {
     }
 
     boolean hasProcessor() {
-        return chosen.is(EXTRA_CLIENT, "processor");
+        return chosen.is(EXTRA_CLIENT, "processor") || hasConnect();
+    }
+
+    /** In written scenarios, the processor can be a Connect cluster without an API, whose workers Convoy does not see. */
+    private boolean hasConnect() {
+        return chosen.is(EXTRA_CLIENT, "connect");
+    }
+
+    /** Only written scenarios have a shared dead-letter topic. */
+    boolean hasDeadLetters() {
+        return chosen.is(EXTRA_CLIENT, "dead-letters");
     }
 
     /** The plan of a drain-out warns that it leaves a cache's data behind. */
@@ -126,6 +136,9 @@ record MoveOptions(String strategy, Chosen chosen) {
             if (workers > 1) {
                 target.add("mirrorWorkers: " + workers);
             }
+        }
+        if (hasConnect()) {
+            target.add("services: [{name: billing, kind: connect}]");
         }
         Stream.of(ORDER_MATTERS, KEEP_OLD_DATA)
                 .filter(key -> !chosen.is(key, "none"))
