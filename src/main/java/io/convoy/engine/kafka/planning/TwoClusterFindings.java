@@ -17,11 +17,13 @@ import io.convoy.engine.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.inventory.model.KafkaService;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
+import io.convoy.migration.plan.model.TopicSelection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks a Kafka migration in which clients switch to a separate cluster. The results are findings: notes, warnings and
@@ -86,6 +88,7 @@ final class TwoClusterFindings {
         if (!hasPrefix) {
             collector.checkRenamedTopics();
         }
+        collector.checkMarkers();
         collector.checkStreamsTopics(
                 hasPrefix
                         ? "Kafka Streams applications start without their state, because target.prefixedTopics renames the copies of these topics"
@@ -102,6 +105,25 @@ final class TwoClusterFindings {
                     "Do not recreate topics during the move.");
         }
         return collector.findings;
+    }
+
+    private void checkMarkers() {
+        List<String> loaded = Stream.concat(
+                        new ServiceFinder(migration)
+                                .listServices(KafkaService.Kind.SCHEMA_REGISTRY).stream()
+                                        .map(registry -> "the " + registry.describe()),
+                        migration.topics().stream()
+                                .filter(topic -> topic.isIn(TopicSelection.COMPACTED))
+                                .map(topic -> "the readers of " + topic.name()))
+                .toList();
+        if (!loaded.isEmpty()) {
+            addFinding(
+                    Severity.WARNING,
+                    "transaction markers",
+                    "Each copy ends with a transaction marker, which consumers never receive. A client that loads a topic until it gets the record at the last offset never becomes ready. This may affect "
+                            + MigrationBlocker.abbreviateList(loaded) + ".",
+                    "Try them on the copy while the run waits at the point of no return. Start a registry there read-only, at its newUrl, and Convoy compares its schemas.");
+        }
     }
 
     /** IdentityReplicationPolicy takes these topics for MirrorMaker's heartbeats, and prefixes them with the source's alias. */

@@ -158,6 +158,12 @@ public enum KafkaCode implements ConditionCode {
             "Grant Convoy its rights on the servers",
             "Give Convoy's login the named rights. The run then continues by itself."),
 
+    REGISTRY_ON_TRIAL(
+            Effect.NEED_PERSON,
+            Concern.SCHEDULE,
+            "End the registry's trial",
+            "If the trial has passed, stop the registry in the destination; the run asks for its start later. Otherwise repair it, or roll back."),
+
     SCHEMAS_DIFFER(
             Effect.NEED_PERSON,
             Concern.CLIENTS_AND_DATA,

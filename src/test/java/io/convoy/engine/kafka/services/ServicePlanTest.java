@@ -60,6 +60,7 @@ public class ServicePlanTest {
                 .filteredOn(finding -> finding.message().contains("moves it"))
                 .extracting(Finding::severity)
                 .containsExactly(Finding.Severity.WARNING, Finding.Severity.NOTE);
+        assertThat(plan.findings()).extracting(Finding::subject).contains("transaction markers");
         assertThat(PlanSerializer.fromYaml(PlanSerializer.toYaml(plan))).isEqualTo(plan);
         assertThat(PlanMarkdown.render(plan)).contains("every schema has its old id");
     }

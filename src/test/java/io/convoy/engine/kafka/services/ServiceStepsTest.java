@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -204,6 +205,31 @@ class ServiceStepsTest {
 
         world.confirmation = Optional.of("moved");
         assertThat(((Outcome.Done) world.start(GROUPLESS)).evidence()).contains("Its schema ids were not compared");
+    }
+
+    @Test
+    void aRegistryThatIsTriedOnTheCopyIsComparedAndHoldsThePointOfNoReturnUntilItStops() {
+        ServiceWorld world = listing(
+                "schemas",
+                "schema-registry",
+                ", newUrl: 'http://127.0.0.1:" + server.getAddress().getPort() + "/new'");
+        Supplier<Optional<Outcome>> trial = () -> world.checkTrialAt("point-of-no-return");
+        serveSchemas(2);
+        assertThat(trial.get()).isEmpty();
+
+        world.destination.memberHosts = List.of("10.0.0.9");
+        assertWaits(trial.get().orElseThrow(), "answered 503");
+        Map.copyOf(answers).forEach((path, answer) -> answers.put("/new" + path, answer));
+        assertWaits(trial.get().orElseThrow(), "passed");
+        assertThat(world.checkTrialAt("start-consumers")).isEmpty();
+        serveSchemas(3);
+        assertWaits(trial.get().orElseThrow(), "s 3/1 (id 3) is missing");
+        serveSchemas(1);
+        assertWaits(trial.get().orElseThrow(), "s 2/1 is only in the copy");
+
+        answers.remove("/new/subjects");
+        world.destination.memberHosts = List.of();
+        assertThat(trial.get()).isEmpty();
     }
 
     @Test

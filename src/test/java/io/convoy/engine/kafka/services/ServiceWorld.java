@@ -3,6 +3,8 @@ package io.convoy.engine.kafka.services;
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.engine.kafka.guards.PlanPosition;
+import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.inventory.importer.binding.InventoryReader;
 import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
@@ -12,6 +14,7 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepMemory;
 import io.convoy.migration.execution.store.JsonNotes;
+import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedService;
 import io.convoy.migration.plan.model.TwoClusterStep.StartService;
 import io.convoy.migration.plan.model.TwoClusterStep.StopService;
@@ -91,6 +94,12 @@ public final class ServiceWorld {
 
     Outcome start(PlannedService service) {
         return start(service, Optional.of(""));
+    }
+
+    Optional<Outcome> checkTrialAt(String step) {
+        ChangePlan plan = MirrorMakerPlanBuilder.build("fleet", ServicePlanTest.withConnectAndRegistry());
+        PlanPosition at = PlanPosition.at(plan, step, Direction.FORWARD, cluster, notes, now);
+        return new RegistryTrialCheck(clusters).check(at.position(), at.context());
     }
 
     private StepContext context() {
