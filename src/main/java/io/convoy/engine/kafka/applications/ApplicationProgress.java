@@ -63,6 +63,17 @@ record ApplicationProgress(
         notes.put(KEY.child(name), this);
     }
 
+    /** Returns one part for each group and topic, under its name, for clients that have nothing else in common. */
+    Stream<ApplicationProgress> split() {
+        return Stream.concat(
+                groups.stream()
+                        .map(group ->
+                                new ApplicationProgress(group.name(), at, isStarted, false, List.of(group), List.of())),
+                topics.stream()
+                        .map(topic -> new ApplicationProgress(
+                                topic.name(), at, isStarted, false, List.of(), List.of(topic))));
+    }
+
     /** Returns the worst trend of its groups and topics. Those that were idle in the source count only if they advance. */
     Trend judge(StepContext context) {
         Trend worst = Stream.concat(

@@ -49,7 +49,8 @@ final class CutoverPoll {
         this.clusters = clusters;
         this.declared = declared;
         this.incompleteCopies = step.scope() == Scope.BACK ? IncompleteCopies.NONE : IncompleteCopies.load(context);
-        this.progress = new ProgressReader(step, clusters, context);
+        this.progress = new ProgressReader(
+                new ClientRoute(step.source(), step.destination(), step.prefix()), clusters, context);
         this.patterns = ApplicationResolver.indexPatterns(declared);
         Map<String, Set<String>> movedGroups = new TreeMap<>();
         Map<String, GroupState> groups = new TreeMap<>();

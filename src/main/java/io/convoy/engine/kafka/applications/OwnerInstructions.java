@@ -1,11 +1,8 @@
 package io.convoy.engine.kafka.applications;
 
-import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.model.MigrationBlocker;
-import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.model.ExistingTarget;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -84,17 +81,11 @@ final class OwnerInstructions {
                 + " Its sinks take their settings with the prefix 'consumer.'.";
     }
 
-    /** The listener is the one that the inventory names; Convoy does not know whether a client uses another. */
     private static String describeSettings(ApplicationChecks checks) {
-        KafkaConnection destination = toDestination(checks);
-        List<String> settings = new ArrayList<>(List.of(
-                "bootstrap.servers=" + destination.bootstrap(),
-                "security.protocol=" + destination.security().protocol()));
-        destination.security().mechanism().ifPresent(mechanism -> settings.add("sasl.mechanism=" + mechanism));
-        if (checks.poll().isMirrored() && !checks.application().reads().isEmpty()) {
-            settings.add("isolation.level=read_committed");
-        }
-        return " Its settings in " + checks.to() + " are " + String.join(" ", settings)
+        return " Its settings in " + checks.to() + " are "
+                + DestinationSettings.of(checks.poll().context().cluster())
+                        .formatProperties(checks.poll().isMirrored()
+                                && !checks.application().reads().isEmpty())
                 + " (unless it has a listener of its own)." + describeLogins(checks);
     }
 
@@ -113,14 +104,7 @@ final class OwnerInstructions {
     }
 
     private static String describeTest(ApplicationChecks checks) {
-        return " Before you change anything, run this on its host with its new login, and check that no broker shows an error:"
-                + " kafka-broker-api-versions.sh --bootstrap-server "
-                + toDestination(checks).bootstrap() + " --command-config client.properties";
-    }
-
-    private static KafkaConnection toDestination(ApplicationChecks checks) {
-        MigrationNodes nodes = MigrationNodes.of(checks.poll().context().cluster());
-        return KafkaConnection.forSide(nodes, nodes.destination().name());
+        return " " + DestinationSettings.of(checks.poll().context().cluster()).describeTest();
     }
 
     private static boolean isFinal(ApplicationChecks checks) {

@@ -10,8 +10,8 @@ import io.convoy.engine.kafka.twoclusters.GroupWaivers;
 import io.convoy.engine.kafka.twoclusters.MirrorBacklog;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +26,13 @@ final class ProgressReader {
     /** MirrorMaker's last records and markers may be missing in the reading that first finds them recorded as copied. */
     private static final int COPIED_READINGS = 2;
 
-    private final MoveApplications step;
+    private final ClientRoute route;
     private final ClusterPair clusters;
     private final StepContext context;
     private @Nullable SourcePaces sourcePaces;
 
-    ProgressReader(MoveApplications step, ClusterPair clusters, StepContext context) {
-        this.step = step;
+    ProgressReader(ClientRoute route, ClusterPair clusters, StepContext context) {
+        this.route = route;
         this.clusters = clusters;
         this.context = context;
     }
@@ -51,14 +51,14 @@ final class ProgressReader {
             progress.groups().forEach(group -> groups.put(group.name(), group));
             progress.topics().forEach(topic -> topics.put(topic.name(), topic));
         });
-        Set<String> groupNames = step.prefix().isPresent() ? move.movedGroups().keySet() : application.groups();
+        Set<String> groupNames = route.prefix().isPresent() ? move.movedGroups().keySet() : application.groups();
         if (!groups.keySet().containsAll(groupNames) || !topics.keySet().containsAll(output)) {
             SourcePaces paces = loadSourcePaces();
             // The poll's snapshot may be older than the offsets that Convoy has committed.
             List<GroupState> committed =
-                    groupNames.isEmpty() ? List.of() : clusters.readCurrentGroups(step.destination());
+                    groupNames.isEmpty() ? List.of() : clusters.readCurrentGroups(route.destination());
             groupNames.forEach(name -> groups.computeIfAbsent(name, key -> beginGroup(name, move, paces, committed)));
-            output.forEach(name -> topics.computeIfAbsent(name, key -> beginTopic(name, move, paces)));
+            output.forEach(name -> topics.computeIfAbsent(name, key -> beginTopic(name, false, measureStop(move))));
         }
         topics.keySet().retainAll(output);
         topics.replaceAll((name, topic) -> new TopicProgress(
@@ -74,6 +74,32 @@ final class ProgressReader {
         return tracked;
     }
 
+    /** Begins the progress of the groups that used to commit in the source. One that has already crashed has offsets, but no members. */
+    List<GroupProgress> beginActiveGroups(Duration stoppedFor) {
+        return clusters.readConsumption(route.destination()).groups().stream()
+                .map(group -> new GroupProgress(
+                        group.name(),
+                        group.assignedTopics().isEmpty() ? group.topics() : group.assignedTopics(),
+                        Instant.EPOCH,
+                        OffsetProgress.begin(
+                                findExpectation(
+                                        loadSourcePaces().groups(), group.name(), group.hasMembers(), stoppedFor),
+                                group.sumCommittedOffsets())))
+                .filter(group -> group.commits().expectation().isPresent())
+                .map(group -> observeGroup(group, true, Duration.ZERO))
+                .toList();
+    }
+
+    /** Begins the progress of the topics that used to grow in the source, except those of services. */
+    List<TopicProgress> beginGrowingTopics(Duration stoppedFor) {
+        return clusters.listTopics(route.source()).stream()
+                .filter(topic -> !topic.isServiceTopic())
+                .map(topic -> beginTopic(topic.name(), true, stoppedFor))
+                .filter(topic -> topic.growth().expectation().isPresent())
+                .map(topic -> observeTopic(topic, true, Duration.ZERO))
+                .toList();
+    }
+
     private SourcePaces loadSourcePaces() {
         if (sourcePaces == null) {
             sourcePaces = SourcePaces.load(context);
@@ -85,38 +111,40 @@ final class ProgressReader {
         Set<String> topics = new TreeSet<>();
         move.subscriptions()
                 .getOrDefault(name, move.movedGroups().getOrDefault(name, Set.of()))
-                .forEach(topic -> topics.addAll(List.of(topic, step.prefix().orElse("") + topic)));
+                .forEach(topic -> topics.addAll(List.of(topic, route.prefix().orElse("") + topic)));
         return new GroupProgress(
                 name,
                 topics,
                 context.now(),
                 OffsetProgress.begin(
                         findExpectation(
-                                paces.groups(), name, move.subscriptions().containsKey(name), move),
+                                paces.groups(), name, move.subscriptions().containsKey(name), measureStop(move)),
                         committed.stream()
                                 .filter(group -> group.name().equals(name))
                                 .mapToLong(GroupState::sumCommittedOffsets)
                                 .sum()));
     }
 
-    private TopicProgress beginTopic(String name, ApplicationMove move, SourcePaces paces) {
+    private TopicProgress beginTopic(String name, boolean isAbandoned, Duration stoppedFor) {
         return new TopicProgress(
                 name,
-                false,
-                sumEnds(step.source(), name),
+                isAbandoned,
+                sumEnds(route.source(), name),
                 0,
                 OffsetProgress.begin(
-                        findExpectation(paces.topics(), name, false, move), sumEnds(step.destination(), name)));
+                        findExpectation(loadSourcePaces().topics(), name, false, stoppedFor),
+                        sumEnds(route.destination(), name)));
     }
 
-    private Optional<Pace.Expectation> findExpectation(
-            Map<String, Pace> paces, String name, boolean hasMembers, ApplicationMove move) {
-        return Optional.ofNullable(paces.get(name))
-                .flatMap(pace -> pace.toExpectation(
-                        hasMembers,
-                        move.stage() == ApplicationMove.Stage.STOPPED
-                                ? Duration.between(move.since(), context.now())
-                                : Duration.ZERO));
+    private static Optional<Pace.Expectation> findExpectation(
+            Map<String, Pace> paces, String name, boolean hasMembers, Duration stoppedFor) {
+        return Optional.ofNullable(paces.get(name)).flatMap(pace -> pace.toExpectation(hasMembers, stoppedFor));
+    }
+
+    private Duration measureStop(ApplicationMove move) {
+        return move.stage() == ApplicationMove.Stage.STOPPED
+                ? Duration.between(move.since(), context.now())
+                : Duration.ZERO;
     }
 
     /** Adds this poll's reading, unless it has been added. */
@@ -152,7 +180,7 @@ final class ProgressReader {
         if (known.advancedAt().equals(context.now())) {
             return known;
         }
-        GroupState group = clusters.readConsumption(step.destination())
+        GroupState group = clusters.readConsumption(route.destination())
                 .findGroup(known.name())
                 .orElseGet(() -> new GroupState(known.name(), 0, Set.of(), Map.of()));
         OffsetProgress commits = known.commits();
@@ -177,13 +205,13 @@ final class ProgressReader {
 
     /** A lag of one offset is not examined, because every copy ends with a marker. */
     private boolean hasUnreadRecords(GroupState group, Set<String> topics) {
-        LogReader reader = clusters.openLogs(step.destination());
+        LogReader reader = clusters.openLogs(route.destination());
         return topics.stream()
-                .flatMap(topic -> selectLogs(step.destination(), topic).entrySet().stream())
+                .flatMap(topic -> selectLogs(route.destination(), topic).entrySet().stream())
                 .anyMatch(entry -> {
                     LogSpan log = entry.getValue();
                     long lag = log.lagFrom(group.committed()
-                            .getOrDefault(entry.getKey(), step.prefix().isPresent() ? log.end() : log.start()));
+                            .getOrDefault(entry.getKey(), route.prefix().isPresent() ? log.end() : log.start()));
                     return lag > 1 && !reader.hasNoRecordsBetween(entry.getKey(), log.end() - lag, log.end());
                 });
     }
@@ -191,11 +219,11 @@ final class ProgressReader {
     /** Growth counts only while MirrorMaker has nothing to copy into the topic. */
     private TopicProgress observeTopic(TopicProgress known, boolean isOutputDue, Duration elapsed) {
         String name = known.name();
-        long sourceEnd = sumEnds(step.source(), name);
-        long end = sumEnds(step.destination(), name);
+        long sourceEnd = sumEnds(route.source(), name);
+        long end = sumEnds(route.destination(), name);
         int readings = sourceEnd == known.sourceEnd() ? known.copiedReadings() : 0;
         OffsetProgress growth = known.growth();
-        if (step.prefix().equals(Optional.of("")) && readings < COPIED_READINGS) {
+        if (route.prefix().equals(Optional.of("")) && readings < COPIED_READINGS) {
             growth = OffsetProgress.begin(growth.expectation(), end);
             if (sourceEnd == known.sourceEnd() && (readings > 0 || isCopied(name))) {
                 readings++;
@@ -203,7 +231,7 @@ final class ProgressReader {
         }
         boolean isDue = isOutputDue
                 && known.isAbandoned()
-                && !selectLogs(step.source(), name).isEmpty()
+                && !selectLogs(route.source(), name).isEmpty()
                 && (readings == COPIED_READINGS
                         || !StepObjections.isWaived(
                                 context, LastRecords.toObjection(name, "").name()));
@@ -217,9 +245,9 @@ final class ProgressReader {
 
     private boolean isCopied(String topic) {
         return MirrorBacklog.findBacklog(
-                        selectLogs(step.source(), topic),
-                        clusters.readCopiedOffsets(step.source(), step.destination()),
-                        clusters.openLogs(step.source()),
+                        selectLogs(route.source(), topic),
+                        clusters.readCopiedOffsets(route.source(), route.destination()),
+                        clusters.openLogs(route.source()),
                         0)
                 .isEmpty();
     }

@@ -10,26 +10,25 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
-import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.TwoClusterStep;
-import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Learns the clients' paces before the applications move, and follows their progress until the source is deleted. */
+/** Learns the clients' paces before they move, and follows their progress until the source is deleted. */
 @Singleton
 public final class ProgressWatcher implements RunWatcher {
 
     private static final NoteKey<NextProgressReading> KEY =
             new NoteKey<>("kafka/next-progress-reading", NextProgressReading.class);
     private static final Duration INTERVAL = Duration.ofSeconds(15);
+    private static final Duration AWAIT_INTERVAL = Duration.ofSeconds(3);
     private static final Duration INTERVAL_PER_PARTITION = Duration.ofMillis(2);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofMinutes(1);
 
@@ -37,52 +36,74 @@ public final class ProgressWatcher implements RunWatcher {
 
     record NextProgressReading(Instant at) {}
 
+    @Inject
     ProgressWatcher(KafkaConnections connections, MirrorMakerReconciler reconciler) {
-        this.clusterFactory = context -> new LiveClusterPair(connections, reconciler, context);
+        this(context -> new LiveClusterPair(connections, reconciler, context));
+    }
+
+    ProgressWatcher(Function<StepContext, ClusterPair> clusterFactory) {
+        this.clusterFactory = clusterFactory;
     }
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        findMove(position)
-                .filter(step -> position.startedSteps(GeneralStep.RetireNodes.class)
+        ClientRoute.find(position)
+                .filter(route -> position.startedSteps(GeneralStep.RetireNodes.class)
                         .findAny()
                         .isEmpty())
-                .filter(step -> context.notes()
-                        .find(KEY)
-                        .filter(next -> context.now().isBefore(next.at()))
-                        .isEmpty())
-                .ifPresent(step -> read(step, context));
+                .ifPresent(route -> {
+                    CommonCutover.record(position, context);
+                    if (context.notes()
+                            .find(KEY)
+                            .filter(next -> context.now().isBefore(next.at()))
+                            .isEmpty()) {
+                        read(route, position, context);
+                    }
+                });
         return Optional.empty();
     }
 
-    /** Reads the clusters, and returns the outcome that holds an irreversible step back while a moved application does not work. */
+    /** Reads the clusters, and returns the outcome that holds a step back until the moved clients are seen to work. */
     public Optional<Outcome> checkMovedApplications(Position position, StepContext context) {
-        return findMove(position).flatMap(step -> {
-            List<ApplicationProgress> moved = read(step, context);
-            return StepObjections.raise(
-                            KafkaCode.APPLICATION_STALLED,
-                            context,
-                            "Applications that have moved make no progress in " + step.destination(),
-                            moved.stream()
-                                    .filter(progress -> progress.judge(context) == Trend.STALLED)
-                                    .map(progress -> progress.toObjection(step.destination()))
-                                    .toList(),
-                            INTERVAL)
-                    .or(() -> moved.stream()
-                            .filter(progress -> progress.judge(context) == Trend.AWAITED)
-                            .findFirst()
-                            .map(progress -> Outcome.waiting(
-                                    progress.name() + ": " + progress.describe(Trend.AWAITED, step.destination()),
-                                    INTERVAL)));
+        return ClientRoute.find(position).flatMap(route -> {
+            List<ApplicationProgress> moved = read(route, position, context);
+            return raiseStalls(moved, route, context).or(() -> moved.stream()
+                    .filter(progress -> progress.judge(context) == Trend.AWAITED)
+                    .findFirst()
+                    .map(progress -> Outcome.waiting(
+                            progress.name() + ": " + progress.describe(Trend.AWAITED, route.destination()),
+                            AWAIT_INTERVAL)));
         });
     }
 
-    private List<ApplicationProgress> read(MoveApplications step, StepContext context) {
+    /** Like {@link #checkMovedApplications}, but does not wait for progress that is not overdue. */
+    Optional<Outcome> checkForStalls(Position position, StepContext context) {
+        return ClientRoute.find(position).flatMap(route -> raiseStalls(read(route, position, context), route, context));
+    }
+
+    private static Optional<Outcome> raiseStalls(
+            List<ApplicationProgress> moved, ClientRoute route, StepContext context) {
+        return StepObjections.raise(
+                KafkaCode.APPLICATION_STALLED,
+                context,
+                "Applications that have moved make no progress in " + route.destination(),
+                moved.stream()
+                        .filter(progress -> progress.judge(context) == Trend.STALLED)
+                        .map(progress -> progress.toObjection(route.destination()))
+                        .toList(),
+                INTERVAL);
+    }
+
+    private List<ApplicationProgress> read(ClientRoute route, Position position, StepContext context) {
         context.notes().put(KEY, new NextProgressReading(context.now().plus(INTERVAL_AFTER_FAILURE)));
         ClusterPair clusters = clusterFactory.apply(context);
-        observeSource(clusters.readConsumption(step.source()), context);
+        observeSource(clusters.readConsumption(route.source()), context);
+        ProgressReader reader = new ProgressReader(route, clusters, context);
+        Optional<CommonCutover> common = CommonCutover.find(context.notes());
+        common.ifPresent(cutover -> cutover.track(position, reader, context));
         return ApplicationProgress.listIn(context.notes()).stream()
-                .map(new ProgressReader(step, clusters, context)::observe)
+                .map(reader::observe)
+                .flatMap(progress -> common.isPresent() ? progress.split() : Stream.of(progress))
                 .toList();
     }
 
@@ -96,17 +117,5 @@ public final class ProgressWatcher implements RunWatcher {
                                 .plus(INTERVAL)
                                 .plus(INTERVAL_PER_PARTITION.multipliedBy(
                                         source.logs().size()))));
-    }
-
-    private static Optional<MoveApplications> findMove(Position position) {
-        return position.plan().steps().stream()
-                .map(PlannedStep::apply)
-                .filter(MoveApplications.class::isInstance)
-                .map(MoveApplications.class::cast)
-                .findFirst()
-                .filter(step -> position.direction() == RunState.Direction.FORWARD
-                        && position.startedSteps(TwoClusterStep.MakeTopics.class)
-                                .findAny()
-                                .isPresent());
     }
 }

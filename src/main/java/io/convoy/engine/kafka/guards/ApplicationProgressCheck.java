@@ -8,10 +8,11 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/** Repeats the proof of the moved applications at the point of no return, and before the source's brokers are stopped. */
+/** Repeats the proof of the moved clients when their records should arrive, at the point of no return, and before the source's brokers are stopped. */
 @Singleton
 final class ApplicationProgressCheck implements StepPrecondition {
 
@@ -24,7 +25,9 @@ final class ApplicationProgressCheck implements StepPrecondition {
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
         return position.findCurrentStep()
-                .filter(step -> step instanceof GeneralStep.PointOfNoReturn || beginsDeletion(step, position, context))
+                .filter(step -> step instanceof TwoClusterStep.AwaitWrites
+                        || step instanceof GeneralStep.PointOfNoReturn
+                        || beginsDeletion(step, position, context))
                 .flatMap(step -> progress.checkMovedApplications(position, context));
     }
 

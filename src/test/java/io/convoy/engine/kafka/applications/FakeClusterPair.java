@@ -59,7 +59,11 @@ final class FakeClusterPair implements ClusterPair {
     }
 
     void copyAll() {
-        logsOf(OLD).forEach((partition, log) -> copied.put(partition, log.end()));
+        copyAll(OLD);
+    }
+
+    void copyAll(String source) {
+        logsOf(source).forEach((partition, log) -> copied.put(partition, log.end()));
     }
 
     /** Gives the group a member that has read the topic to its end. */

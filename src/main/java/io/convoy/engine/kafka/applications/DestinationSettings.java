@@ -1,0 +1,33 @@
+package io.convoy.engine.kafka.applications;
+
+import io.convoy.engine.kafka.connection.KafkaConnection;
+import io.convoy.engine.kafka.model.MigrationNodes;
+import io.convoy.inventory.model.Cluster;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Words how clients connect to the destination. The listener is the one that the inventory names; a client may use another. */
+record DestinationSettings(String datacenter, KafkaConnection connection) {
+    static DestinationSettings of(Cluster cluster) {
+        MigrationNodes nodes = MigrationNodes.of(cluster);
+        String datacenter = nodes.destination().name();
+        return new DestinationSettings(datacenter, KafkaConnection.forSide(nodes, datacenter));
+    }
+
+    String formatProperties(boolean readsCopies) {
+        List<String> settings = new ArrayList<>(List.of(
+                "bootstrap.servers=" + connection.bootstrap(),
+                "security.protocol=" + connection.security().protocol()));
+        connection.security().mechanism().ifPresent(mechanism -> settings.add("sasl.mechanism=" + mechanism));
+        if (readsCopies) {
+            settings.add("isolation.level=read_committed");
+        }
+        return String.join(" ", settings);
+    }
+
+    String describeTest() {
+        return "Before you change anything, run this on its host with its new login, and check that no broker shows an error:"
+                + " kafka-broker-api-versions.sh --bootstrap-server " + connection.bootstrap()
+                + " --command-config client.properties";
+    }
+}
