@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.engine.kafka.existing.TenantCluster;
+import io.convoy.engine.kafka.services.ConnectWorker;
 import io.convoy.engine.kafka.twoclusters.KafkaClusterPair;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,6 +33,7 @@ class ExistingClusterMovesIT {
             applications:
               - {name: shop, owner: {team: sales}, clusters: [ledger], writes: [orders]}
               - {name: audit, owner: {team: finance}, clusters: [ledger], groups: [audit]}
+              - {name: lines, owner: {team: data}, clusters: [ledger], groups: [files], writes: [lines]}
             """;
 
     private final NumberProducer shop = new NumberProducer(TOPIC);
@@ -58,7 +60,9 @@ class ExistingClusterMovesIT {
 
     @Test
     void aCrashingConsumerAndAFirewalledProducerAreNamedGoBackAndMoveAtTheSecondAttempt() throws Exception {
-        TestConvoy convoy = rig.startConvoy("strategy: kafka-mirror-maker");
+        ConnectWorker connect = startConnect();
+        TestConvoy convoy = rig.startConvoy(
+                "strategy: kafka-mirror-maker\nservices: [{name: files, kind: connect, url: '" + connect.url() + "'}]");
         convoy.client().putYaml("/applications", APPLICATIONS.getBytes(StandardCharsets.UTF_8));
         RunOperator operator = RunOperator.start(convoy, 1);
         ApplicationOwners owners = new ApplicationOwners(convoy, operator);
@@ -67,9 +71,29 @@ class ExistingClusterMovesIT {
         moveCrashingConsumer(owners);
         operator.confirmCurrentStep();
         operator.followTo("move-applications");
+        moveConnect(owners, connect);
         moveFirewalledProducer(owners);
 
         assertSuccessWithoutLoss(operator, audit);
+    }
+
+    private ConnectWorker startConnect() throws Exception {
+        KafkaClusterPair.createTopic(ConnectWorker.TOPIC, 1, Map.of());
+        ConnectWorker connect = new ConnectWorker(FILES.resolve("connect"), "127.22.1.1");
+        rig.addClient(connect);
+        connect.start(OLD);
+        connect.createSource("RUNNING");
+        connect.createSink();
+        connect.passLine("before");
+        return connect;
+    }
+
+    private static void moveConnect(ApplicationOwners owners, ConnectWorker connect) throws Exception {
+        owners.answer("lines", "STOP", FROM, connect::stop);
+        owners.answer("lines", "START", TO, () -> connect.start(NEW));
+        connect.passLine("after");
+        owners.awaitDetail("lines", "Seen in " + TO + ": commits of group connect-writer");
+        assertThat(connect.readOutput()).containsExactly("before", "after");
     }
 
     private void moveCrashingConsumer(ApplicationOwners owners) throws Exception {

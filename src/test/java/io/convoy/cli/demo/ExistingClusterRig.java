@@ -46,6 +46,10 @@ final class ExistingClusterRig implements AutoCloseable {
         resources.addAll(List.of(clients));
     }
 
+    void addClient(AutoCloseable client) {
+        resources.addFirst(client);
+    }
+
     /** Starts both clusters, and returns the destination. */
     TenantCluster startClusters() throws Exception {
         DIRECTORY.deleteServerData();

@@ -1,7 +1,6 @@
 package io.convoy.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
@@ -12,7 +11,6 @@ import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.servers.LabKafkaClientFactory;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,9 +104,9 @@ class SecondClusterMovesIT {
                     "version: " + KAFKA_4 + ", services: [{name: files, kind: connect, url: '" + worker.url() + "'}]");
 
             List<String> evidence =
-                    move.rollBackAndMove(convoy, MIRROR, KAFKA_4, () -> passLine(worker, "after the rollback"));
+                    move.rollBackAndMove(convoy, MIRROR, KAFKA_4, () -> worker.passLine("after the rollback"));
 
-            passLine(worker, "after the move");
+            worker.passLine("after the move");
             assertThat(readLines(move.newBootstrap()))
                     .as("the source connector kept its offset")
                     .containsExactly("before", "after the rollback", "after the move");
@@ -187,12 +185,7 @@ class SecondClusterMovesIT {
         worker.start(bootstrap);
         worker.createSource("RUNNING");
         worker.createSink();
-        passLine(worker, "before");
-    }
-
-    private static void passLine(ConnectWorker worker, String line) throws IOException {
-        worker.appendInput(line);
-        await().atMost(Duration.ofMinutes(3)).until(() -> worker.readOutput().contains(line));
+        worker.passLine("before");
     }
 
     private static List<String> readLines(String bootstrap) {

@@ -271,7 +271,10 @@ final class ApplicationMover {
                 .forEach(evidence::add));
         String claim = "Its owner says that it uses " + checks().to();
         if (evidence.isEmpty()) {
-            dialogue.markAccepted(claim + "; it has no active group or topic of its own that would show it");
+            dialogue.markAccepted(claim
+                    + (move().isReturning() && poll.isMirrored() && application.isWriter()
+                            ? "; Convoy does not check its writes there"
+                            : "; it has no active group or topic of its own that would show it"));
         } else if (progress.isPresent() && !isProvenBy(progress.get())) {
             dialogue.markAccepted(claim
                     + (poll.graph().sharesAllWrites(application) ? "; other applications write its topics too. " : ". ")

@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.services;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.lab.software.LabHome;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,9 +102,11 @@ public final class ConnectWorker implements AutoCloseable {
                                                 directory.resolve(file).toString()))));
     }
 
-    public void appendInput(String line) throws IOException {
+    /** Gives the source connector a line, and waits until the sink has written it. */
+    public void passLine(String line) throws IOException {
         Files.writeString(
                 directory.resolve("in.txt"), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        await().atMost(Duration.ofMinutes(3)).until(() -> readOutput().contains(line));
     }
 
     public List<String> readOutput() throws IOException {
