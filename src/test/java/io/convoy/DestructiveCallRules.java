@@ -25,6 +25,7 @@ final class DestructiveCallRules {
             "KeyspaceResetCheck",
             "FullDiskCheck",
             "SettingAlignment",
+            "UnusedCopyCheck",
             "KeptNodeDeleter",
             "KeptVolumeDeleter");
 

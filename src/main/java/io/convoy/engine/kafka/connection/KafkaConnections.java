@@ -199,15 +199,19 @@ public class KafkaConnections implements KafkaConnector {
         return createProducer(connection, "all", CLOSE_TIMEOUT);
     }
 
-    /** Writes one record, and waits until all in-sync replicas have it. */
-    void send(KafkaConnection connection, ProducerRecord<byte[], byte[]> record) {
+    /** Writes the records, and waits until all in-sync replicas have them. */
+    void send(KafkaConnection connection, List<ProducerRecord<byte[], byte[]>> records) {
         try (Producer<byte[], byte[]> producer = createProducer(connection, "all", API_TIMEOUT)) {
-            producer.send(record).get();
+            for (var result : records.stream().map(producer::send).toList()) {
+                result.get();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UnreachableKafkaException("Interrupted while writing to " + record.topic());
+            throw new UnreachableKafkaException(
+                    "Interrupted while writing to " + records.get(0).topic());
         } catch (ExecutionException | KafkaException e) {
-            throw new UnreachableKafkaException("Kafka reported an error while writing to " + record.topic(), e);
+            throw new UnreachableKafkaException(
+                    "Kafka reported an error while writing to " + records.get(0).topic(), e);
         }
     }
 

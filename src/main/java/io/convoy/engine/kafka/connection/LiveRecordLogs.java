@@ -88,10 +88,11 @@ final class LiveRecordLogs implements RecordLogs {
     @Override
     public void scanOffsetSyncs(String source, Predicate<List<OffsetSync>> pageHandler) {
         readBounds(Set.of(admin.mirrorReader(source).offsetSyncsTopic())).forEach((partition, bounds) -> {
+            Set<PartitionId> begun = new HashSet<>();
             for (long end = bounds.stable(); end > bounds.start(); end -= SYNCS_PER_PAGE) {
                 LogRange page = new LogRange(partition, bounds.clamp(end - SYNCS_PER_PAGE), end);
-                if (!pageHandler.test(
-                        requireNonNull(read(List.of(page), OffsetSync::parse).get(page)))) {
+                if (!pageHandler.test(OffsetSync.selectCurrent(
+                        requireNonNull(read(List.of(page), OffsetSync::parse).get(page)), begun))) {
                     return;
                 }
             }

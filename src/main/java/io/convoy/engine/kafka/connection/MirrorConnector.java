@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.Cluster;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,7 +20,13 @@ public final class MirrorConnector {
     private static final byte[] KEY = "connector-MirrorSourceConnector".getBytes(StandardCharsets.UTF_8);
     private static final String PROPERTIES = "properties";
 
+    public static final String EXCLUDED_TOPICS = "topics.exclude";
+    private static final String NAME = "MirrorSourceConnector";
+
     private final Map<String, String> settings = new TreeMap<>();
+    private String excludedByTasks = "";
+    private boolean hasNoTasks;
+    private boolean areEarlierTasksFenced;
 
     static String configTopic(String sourceAlias) {
         return "mm2-configs." + sourceAlias + ".internal";
@@ -33,7 +40,33 @@ public final class MirrorConnector {
                     .properties()
                     .forEach(setting ->
                             settings.put(setting.getKey(), setting.getValue().asText()));
+        } else if (entry.value() != null) {
+            addTaskRecord(new String(entry.key(), StandardCharsets.UTF_8), entry.value());
         }
+    }
+
+    /** The leader writes each task's settings and commits them. Before the tasks start, it fences their predecessors and records that. */
+    private void addTaskRecord(String key, byte[] value) {
+        if (key.startsWith("task-" + NAME + "-")) {
+            excludedByTasks = MirrorFailure.StatusCollector.parseJson(value)
+                    .path(PROPERTIES)
+                    .path(EXCLUDED_TOPICS)
+                    .asText();
+            hasNoTasks = false;
+            areEarlierTasksFenced = false;
+        } else if (key.equals("commit-" + NAME)) {
+            hasNoTasks =
+                    MirrorFailure.StatusCollector.parseJson(value).path("tasks").asInt(-1) == 0;
+            areEarlierTasksFenced = false;
+        } else if (key.equals("tasks-fencing-" + NAME)) {
+            areEarlierTasksFenced = true;
+        }
+    }
+
+    /** Returns whether no task is left that copies the topics of this filter. */
+    boolean hasExcluded(String filter) {
+        return filter.equals(settings.get(EXCLUDED_TOPICS))
+                && (hasNoTasks || (areEarlierTasksFenced && filter.equals(excludedByTasks)));
     }
 
     Optional<String> findSetting(String key) {
@@ -43,6 +76,9 @@ public final class MirrorConnector {
     MirrorConnector copy() {
         MirrorConnector copy = new MirrorConnector();
         copy.settings.putAll(settings);
+        copy.excludedByTasks = excludedByTasks;
+        copy.hasNoTasks = hasNoTasks;
+        copy.areEarlierTasksFenced = areEarlierTasksFenced;
         return copy;
     }
 
@@ -63,6 +99,6 @@ public final class MirrorConnector {
                 Json.MAPPER.valueToTree(Map.of(PROPERTIES, settings)).toString().getBytes(StandardCharsets.UTF_8);
         connections.send(
                 KafkaConnection.forSide(nodes, destination),
-                new ProducerRecord<>(configTopic(nodes.mirrorAlias()), 0, KEY, value));
+                List.of(new ProducerRecord<>(configTopic(nodes.mirrorAlias()), 0, KEY, value)));
     }
 }

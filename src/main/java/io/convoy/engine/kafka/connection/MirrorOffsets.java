@@ -24,14 +24,14 @@ public final class MirrorOffsets {
     }
 
     /**
-     * Stores the last copied offset from one record of MirrorMaker's offsets topic. The record's key is {@code
+     * Stores the last copied offset from one record of MirrorMaker's offsets topic, and returns its partition. The record's key is {@code
      * ["MirrorSourceConnector",{"cluster":…,"partition":…,"topic":…}]}, and its value is {@code {"offset":…}}.
      */
-    void add(ConsumerRecord<byte[], byte @Nullable []> offsetRecord) {
+    Optional<PartitionId> add(ConsumerRecord<byte[], byte @Nullable []> offsetRecord) {
         try {
             JsonNode key = Json.MAPPER.readTree(offsetRecord.key());
             if (!key.path(0).asText().equals(CONNECTOR)) {
-                return;
+                return Optional.empty();
             }
             PartitionId partition = new PartitionId(
                     key.path(1).path("topic").asText(),
@@ -43,6 +43,7 @@ public final class MirrorOffsets {
                 copiedOffsets.put(
                         partition, Json.MAPPER.readTree(value).path("offset").asLong() + 1);
             }
+            return Optional.of(partition);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("MirrorMaker writes its offsets in an unknown format", e);
         } catch (IOException e) {

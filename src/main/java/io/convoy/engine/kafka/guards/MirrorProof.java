@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.twoclusters.IncompleteCopies;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
+import io.convoy.engine.kafka.twoclusters.RepeatedCopies;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -60,6 +61,7 @@ public final class MirrorProof implements ClientGateProof {
         MirrorReading reading =
                 run.readMirror(clusters.openSide(context, run.source()), clusters.openSide(context, run.destination()));
         MirrorHistory history = MirrorHistory.observe(reading, false, context);
+        RepeatedCopies.plan(history, reading, run.toMirrorRoute(), context);
         MirrorWatcher.scheduleAfter(reading, context);
         // A cutover by application raises the objections itself, and holds up only the applications of these topics.
         IncompleteCopies incomplete =

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
+import io.convoy.engine.kafka.twoclusters.RepeatedCopies;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
@@ -102,8 +103,9 @@ public final class MirrorWatcher implements RunWatcher {
                                 new UncompactedTopics(
                                         reading.listUncompactedTopics(),
                                         context.now().plus(SETTINGS_INTERVAL))));
-        MirrorHistory.observe(
+        MirrorHistory history = MirrorHistory.observe(
                 reading, position.completedSteps(MirrorTopics.class).findAny().isEmpty(), context);
+        RepeatedCopies.plan(history, reading, run.toMirrorRoute(), context);
         scheduleAfter(reading, context);
     }
 

@@ -105,6 +105,28 @@ public record TopicOwnership(
                 .save(notes);
     }
 
+    /** Returns false only if the record shows that no reader or writer of this topic of the source has been asked to use its copy. */
+    public static boolean mayClientsUseCopy(String topic, RunNotes notes) {
+        TopicDefinition definition = new TopicDefinition(topic, 1, 1, Map.of());
+        return !restrictsWrites(notes)
+                || definition.isServiceTopic()
+                || loadReleaseFilter(notes).test(definition)
+                || load(notes)
+                        .readers
+                        .filter(released -> released.topics().contains(topic))
+                        .isPresent();
+    }
+
+    public boolean hasReleasedApplications() {
+        return !ofApplications.orElse(Set.of()).isEmpty()
+                || readers.filter(released -> !released.topics().isEmpty()).isPresent();
+    }
+
+    /** Returns whether the source owns the group again, so that its offsets in the destination are not needed. */
+    public static boolean hasGoneBack(String group, RunNotes notes) {
+        return MovedGroup.find(notes, group).filter(moved -> !moved.forward()).isPresent();
+    }
+
     /** Lists the groups of the released applications. */
     public Set<String> listReleasedGroups() {
         return readers.map(Readers::groups).orElse(Set.of());

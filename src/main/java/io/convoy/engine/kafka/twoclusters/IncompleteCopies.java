@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The objections to moving clients to topics whose copies are incomplete, except those that are waived. */
-public record IncompleteCopies(Map<String, StepObjection> objectionsByTopic, boolean areAllBeingCompared) {
+public record IncompleteCopies(Map<String, StepObjection> objectionsByTopic, KafkaCode code) {
 
-    public static final IncompleteCopies NONE = new IncompleteCopies(Map.of(), false);
+    public static final IncompleteCopies NONE = new IncompleteCopies(Map.of(), KafkaCode.MIRROR_MISSED_RECORDS);
 
     /** The name of the gates' proof, whose waiver covers all topics. */
     public static final String PROOF = "mirror";
@@ -32,8 +32,24 @@ public record IncompleteCopies(Map<String, StepObjection> objectionsByTopic, boo
         Map<String, StepObjection> objections = new TreeMap<>();
         history.describeIncompleteCopies()
                 .forEach((topic, reason) -> objections.put(topic, StepObjection.waivable("topic", topic, reason)));
+        Map<String, RepeatedCopies.RepeatedCopy> repeated =
+                RepeatedCopies.load(context.notes()).selectUnfinished();
+        repeated.forEach((topic, copy) -> objections.put(
+                topic,
+                StepObjection.waivable(
+                        "topic", topic, copy.describeCause() + ". Wait until Convoy has copied it again")));
         objections.values().removeIf(objection -> StepObjections.isWaived(context, objection.name()));
-        return new IncompleteCopies(objections, objections.keySet().stream().allMatch(history::isBeingCompared));
+        List<String> others = objections.keySet().stream()
+                .filter(topic -> !repeated.containsKey(topic))
+                .toList();
+        if (others.isEmpty()) {
+            return new IncompleteCopies(objections, KafkaCode.MIRROR_COPY_REPEATED);
+        }
+        return new IncompleteCopies(
+                objections,
+                others.stream().allMatch(history::isBeingCompared)
+                        ? KafkaCode.MIRROR_KEYS_UNCOMPARED
+                        : KafkaCode.MIRROR_MISSED_RECORDS);
     }
 
     public boolean contains(String topic) {
@@ -42,11 +58,15 @@ public record IncompleteCopies(Map<String, StepObjection> objectionsByTopic, boo
 
     public Optional<Outcome> raise(String destination, StepContext context, Duration checkAgainAfter) {
         return StepObjections.raise(
-                areAllBeingCompared ? KafkaCode.MIRROR_KEYS_UNCOMPARED : KafkaCode.MIRROR_MISSED_RECORDS,
+                code,
                 context,
-                areAllBeingCompared
-                        ? "Copies in " + destination + " may keep deleted keys. " + MirrorHistory.COMPARISON_REMEDY
-                        : "Consumers would miss records in " + destination + ". " + MirrorHistory.REMEDY,
+                switch (code) {
+                    case MIRROR_COPY_REPEATED ->
+                        "Topics are copied to " + destination + " again; the step continues by itself.";
+                    case MIRROR_KEYS_UNCOMPARED ->
+                        "Copies in " + destination + " may keep deleted keys. " + MirrorHistory.COMPARISON_REMEDY;
+                    default -> "Consumers would miss records in " + destination + ". " + MirrorHistory.REMEDY;
+                },
                 List.copyOf(objectionsByTopic.values()),
                 checkAgainAfter);
     }

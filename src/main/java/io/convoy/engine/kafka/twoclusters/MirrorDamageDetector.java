@@ -88,7 +88,7 @@ final class MirrorDamageDetector {
                 : Optional.empty();
     }
 
-    private static boolean hasChanged(String firstId, String currentId) {
+    static boolean hasChanged(String firstId, String currentId) {
         return !firstId.equals(TopicLogs.NO_ID) && !currentId.equals(TopicLogs.NO_ID) && !firstId.equals(currentId);
     }
 

@@ -61,11 +61,15 @@ public record MirrorHistory(
         Map<String, List<PartitionHistory.Reading>> readings = reading.groupByTopic();
         topics.replaceAll((name, topic) -> readings.containsKey(name) ? topic : topic.withMissing(true));
         MirrorDamageDetector detector = new MirrorDamageDetector(reading, isInitialCopy, context.now());
+        MirrorDamageDetector initialDetector = new MirrorDamageDetector(reading, true, context.now());
+        Set<String> repeated = RepeatedCopies.load(context.notes())
+                .select(RepeatedCopies.Stage.CATCHING_UP)
+                .keySet();
         readings.forEach((name, partitions) -> {
             TopicHistory history = previous.isEmpty()
                     ? MirrorDamageDetector.begin(partitions)
                     : topics.getOrDefault(name, TopicHistory.NEW);
-            topics.put(name, detector.update(name, history, partitions));
+            topics.put(name, (repeated.contains(name) ? initialDetector : detector).update(name, history, partitions));
         });
         MissedTombstoneDetector.Result tombstones =
                 new MissedTombstoneDetector(reading, context.notes(), context.now()).detect(topics, isInitialCopy);
@@ -83,6 +87,18 @@ public record MirrorHistory(
         context.notes().put(KEY, updated);
         context.notes().putMeasurement(KEY.text(), updated.toMeasurement(context.now()));
         return updated;
+    }
+
+    /** Replaces the history of a topic whose copy is new and empty in this reading. */
+    static void beginAgain(String topic, MirrorReading reading, StepContext context) {
+        MirrorHistory known = find(context.notes()).orElseThrow();
+        Map<String, TopicHistory> topics = new TreeMap<>(known.topics);
+        topics.compute(topic, (name, faulty) -> Optional.ofNullable(
+                        reading.groupByTopic().get(name))
+                .map(MirrorDamageDetector::begin)
+                .orElse(null));
+        context.notes().put(KEY, new MirrorHistory(known.since, known.initialCopy, topics, known.uncompared));
+        observe(reading, known.initialCopy, context);
     }
 
     /** Returns, for each topic of the source whose copy is or may be incomplete, the reason. */

@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -172,8 +173,12 @@ public class MirrorMakerReconciler {
         List<NodeOrder> workers = listOrders(context);
         Optional<MirrorProblem> problem =
                 update(workers, context).or(() -> reconcile(context.cluster(), workers, context.now()));
-        connectorUpdater.accept(
-                context.cluster(), mirrorSettingsOf(context.cluster()).selectChangingSettings(workers.get(0)));
+        Map<String, String> settings =
+                new TreeMap<>(mirrorSettingsOf(context.cluster()).selectChangingSettings(workers.get(0)));
+        settings.put(
+                MirrorConnector.EXCLUDED_TOPICS,
+                RepeatedCopies.load(context.notes()).toExclusionFilter());
+        connectorUpdater.accept(context.cluster(), settings);
         return problem;
     }
 

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Finds copies that keep deleted keys. Compaction removes a tombstone after {@code delete.retention.ms}, and the offsets show no trace of it.
@@ -96,6 +97,14 @@ final class MissedTombstoneDetector {
         copies.forEach((partition, copy) -> stored.put(partition.toString(), copy));
         notes.put(KEY, new Watermarks(now, stored, unfinished));
         return result;
+    }
+
+    static boolean hasFoundDeletedKeys(String topic, int partitionCount, RunNotes notes) {
+        Map<String, CopyWatermark> known =
+                notes.find(KEY).map(Watermarks::partitions).orElse(Map.of());
+        return IntStream.range(0, partitionCount)
+                .mapToObj(index -> known.get(new PartitionId(topic, index).toString()))
+                .anyMatch(copy -> copy != null && copy.mismatch().isPresent());
     }
 
     private CopyWatermark update(

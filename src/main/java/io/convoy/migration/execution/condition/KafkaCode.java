@@ -81,6 +81,12 @@ public enum KafkaCode implements ConditionCode {
             "Check the new topics",
             "Correct what keeps Convoy from moving the new topics' replicas off the old brokers."),
 
+    MIRROR_COPY_REPEATED(
+            Effect.CLOSE_GATE,
+            Concern.SCHEDULE,
+            "Wait for the new copy",
+            "Convoy replaces a faulty copy that no client uses yet, and then continues by itself."),
+
     MIRROR_KEYS_UNCOMPARED(
             Effect.CLOSE_GATE,
             Concern.SCHEDULE,

@@ -9,6 +9,7 @@ import io.convoy.common.base.TestProofs;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.OwnedTopics;
+import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.existing.CheckExistingClusterHandler;
 import io.convoy.engine.kafka.existing.ClearDestinationHandler;
 import io.convoy.engine.kafka.existing.ExistingClusterCheck;
@@ -17,9 +18,11 @@ import io.convoy.engine.kafka.existing.TenantCluster;
 import io.convoy.engine.kafka.guards.AccessProof;
 import io.convoy.engine.kafka.guards.DrainedClusterGuard;
 import io.convoy.engine.kafka.guards.GuardProbe;
+import io.convoy.engine.kafka.guards.MirrorProof;
 import io.convoy.engine.kafka.guards.MirrorRollbackGuard;
 import io.convoy.engine.kafka.guards.NewTopicTask;
 import io.convoy.engine.kafka.guards.PlanPosition;
+import io.convoy.engine.kafka.guards.RepeatedCopyTask;
 import io.convoy.engine.kafka.measurements.MeasureOffsetsHandler;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
@@ -54,12 +57,14 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -258,7 +263,10 @@ class ExistingTargetIT {
         assertThat(countRecords(move, "shopping")).isEqualTo(1);
         assertThat(destination.readCodec("shop.late")).isEqualTo("none");
         assertThat(destination.readCodec("shop.orders")).isEqualTo("gzip");
+        copyRecreatedTopicAgain(move, reconciler);
+        awaitWriteAccess(move, "stop-consumers", false);
         lowerRetentionOfOldTopic(move);
+        awaitWriteAccess(move, "switch-producers", true);
         TestLab.lab().directory().findNode("ledger", "mirror-1").orElseThrow().retire();
         assertThat(move.rollBack(move.probe(new MirrorRollbackGuard(move.connections, PROVISIONERS))))
                 .hasSize(1);
@@ -343,6 +351,61 @@ class ExistingTargetIT {
         }
     }
 
+    /** MirrorMaker alone would keep the old topic's record, and skip the first of the new one. */
+    private static void copyRecreatedTopicAgain(Move move, MirrorMakerReconciler reconciler) throws Exception {
+        MirrorProof proof = new MirrorProof(move.connections, reconciler);
+        move.at("stop-consumers", Direction.FORWARD).check(proof);
+        deleteTopics(source, "shop.late");
+        KafkaClusterPair.createTopic("shop.late", 1, Map.of());
+        for (int count = 0; count < 3; count++) {
+            send(KafkaClusterPair.SOURCE, "shop.late");
+        }
+        assertThat(move.at("stop-consumers", Direction.FORWARD).check(proof).toString())
+                .contains("has copied it again");
+
+        await().atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreException(UnreachableKafkaException.class)
+                .untilAsserted(() -> {
+                    PlanPosition gate = move.at("stop-consumers", Direction.FORWARD);
+                    new RepeatedCopyTask(move.connections, reconciler).advance(gate.position(), gate.context());
+                    gate.check(new TopicsProof(move.connections));
+                    assertThat(gate.check(proof))
+                            .as("%s", RepeatedCopies.load(move.rig.notes()))
+                            .isEmpty();
+                    assertThat(readTimestamps(move, "dc_to", "shop.late"))
+                            .hasSize(3)
+                            .isEqualTo(readTimestamps(move, "dc_from", "shop.late"));
+                });
+        assertThat(countRecords(move, "shop.orders")).isEqualTo(1);
+    }
+
+    private static List<Long> readTimestamps(Move move, String side, String topic) {
+        List<Long> timestamps = new ArrayList<>();
+        move.connections
+                .getTopicAdminForSide(move.rig.cluster(), side)
+                .readTopic(topic, entry -> timestamps.add(entry.timestamp()));
+        return timestamps;
+    }
+
+    /** Runs the preparation of a step, and waits until the broker reports whether the moved principal may write. */
+    private static void awaitWriteAccess(Move move, String step, boolean mayWrite) {
+        try (Admin client = Admin.create(TenantCluster.loginAs("shop"))) {
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                PlanPosition at = move.at(step, Direction.FORWARD);
+                assertThat(new WriteGrantReleaser(move.connections).check(at.position(), at.context()))
+                        .isEmpty();
+                assertThat(client.describeTopics(
+                                        List.of("shop.orders"),
+                                        new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                                .allTopicNames()
+                                .get()
+                                .values())
+                        .allMatch(topic -> topic.authorizedOperations().contains(AclOperation.WRITE) == mayWrite);
+            });
+        }
+    }
+
     private static void lowerRetentionOfOldTopic(Move move) throws Exception {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "shop.late");
         source.incrementalAlterConfigs(Map.of(
@@ -410,6 +473,7 @@ class ExistingTargetIT {
                     .isEmpty());
             beforeCrash.save(rig.notes());
             rig.completeStep(handler, step);
+            PositionRecorder.record(at("copy-access", Direction.FORWARD).position(), rig.notes());
             rig.completeStep(new CopyAccessHandler(connections), steps.findStep("copy-access", CopyAccess.class));
         }
 

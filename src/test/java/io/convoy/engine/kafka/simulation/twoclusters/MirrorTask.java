@@ -42,6 +42,9 @@ final class MirrorTask {
     /** The offset syncs that follow with the next batch. A crash loses them. */
     private final List<Payload> pendingSyncs = new ArrayList<>();
 
+    private Predicate<String> isSelected = topic -> false;
+    private long configsEnd;
+
     MirrorTask(RecordCluster source, RecordCluster destination, Map<String, String> properties) {
         this.source = source;
         this.destination = destination;
@@ -63,8 +66,14 @@ final class MirrorTask {
                 "configs",
                 Payload.of(
                         "connector-MirrorSourceConnector",
-                        "{\"properties\":{\"tasks.max\":\"%s\",\"topics\":\"%s\",\"sync.topic.configs.enabled\":\"%s\"}}"
-                                .formatted(properties.get("tasks.max"), topics, syncsSettings())));
+                        "{\"properties\":{\"tasks.max\":\"%s\",\"topics\":\"%s\",\"topics.exclude\":\"%s\",\"sync.topic.configs.enabled\":\"%s\"}}"
+                                .formatted(
+                                        properties.get("tasks.max"),
+                                        topics,
+                                        properties
+                                                .getOrDefault(alias + "->" + destination + ".topics.exclude", "")
+                                                .replace("\\", "\\\\"),
+                                        syncsSettings())));
         reportState("RUNNING");
     }
 
@@ -83,7 +92,9 @@ final class MirrorTask {
             pendingSyncs.clear();
         }
         boolean hasCopied = false;
-        Predicate<String> isSelected = readTopicFilter();
+        destination.listLogs(nameOwnTopic("configs")).stream()
+                .filter(log -> log.end > configsEnd)
+                .forEach(this::reconfigure);
         for (RecordTopic topic : source.topics.values()) {
             if (isSelected.test(topic.name)) {
                 refreshTopic(topic);
@@ -95,16 +106,28 @@ final class MirrorTask {
         return hasCopied;
     }
 
-    /** A running worker follows the latest record of its configuration topic. */
-    private Predicate<String> readTopicFilter() {
-        return destination.listLogs(nameOwnTopic("configs")).stream()
-                .flatMap(log -> log.read(log.end - 1, log.end, IsolationLevel.READ_COMMITTED).stream())
-                .map(entry -> Json.parseOrMissing(requireNonNull(entry.payload().value()))
-                        .at("/properties/topics")
-                        .asText())
-                .map(topics -> Pattern.compile(topics.replace(',', '|')).asMatchPredicate())
-                .findFirst()
-                .orElse(topic -> false);
+    /** A running worker follows the latest record of its configuration topic. Its task restarts, and reads its positions again. */
+    private void reconfigure(RecordLog configs) {
+        String connector = requireNonNull(configs.read(configs.end - 1, configs.end, IsolationLevel.READ_COMMITTED)
+                .get(0)
+                .payload()
+                .value());
+        isSelected = toFilter(connector, "topics")
+                .and(toFilter(connector, "topics.exclude").negate());
+        positions.clear();
+        store("configs", Payload.of("task-MirrorSourceConnector-0", connector));
+        store("configs", Payload.of("commit-MirrorSourceConnector", "{\"tasks\":1}"));
+        store("configs", Payload.of("tasks-fencing-MirrorSourceConnector", "{\"task-count\":1}"));
+        configsEnd = configs.end;
+    }
+
+    private static Predicate<String> toFilter(String connector, String key) {
+        return Pattern.compile(Json.parseOrMissing(connector)
+                        .path("properties")
+                        .path(key)
+                        .asText()
+                        .replace(',', '|'))
+                .asMatchPredicate();
     }
 
     boolean hasBacklog() {
@@ -172,7 +195,7 @@ final class MirrorTask {
                 .map(RecordLog.Entry::payload)
                 .filter(stored -> stored.key().equals(toOffsetKey(partition)))
                 .reduce((earlier, later) -> later)
-                .map(stored -> Long.parseLong(requireNonNull(stored.value()).replaceAll("\\D", "")) + 1)
+                .map(stored -> Long.parseLong(requireNonNull(stored.value()).replaceAll("[^-0-9]", "")) + 1)
                 .orElse(0L);
     }
 
