@@ -68,7 +68,8 @@ final class TargetBinder {
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
     private static final List<String> KEYSPACE_KEYS = List.of("name", "replicas", "compare", "first");
     private static final List<String> WAIVER_KEYS = List.of("name", "reason");
-    private static final Pattern WAIVED_NAME = Pattern.compile("(client|group|table|transactions):.+");
+    private static final Pattern WAIVED_NAME =
+            Pattern.compile("(client|group|table|transactions):.+|gate:confirm-new-brokers");
     private static final List<String> CUTOVER_KEYS = List.of("webhook", "secret");
 
     /**
@@ -210,7 +211,7 @@ final class TargetBinder {
         if (!WAIVED_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     Quoted.of(name)
-                            + " cannot be waived: write client:NAME, group:NAME, table:KEYSPACE.TABLE or transactions:KEYSPACE");
+                            + " cannot be waived: write client:NAME, group:NAME, table:KEYSPACE.TABLE, transactions:KEYSPACE or gate:confirm-new-brokers");
         }
         if (waivedNames.contains(name)) {
             throw new IllegalArgumentException(Quoted.of(name) + " is waived twice: remove one");

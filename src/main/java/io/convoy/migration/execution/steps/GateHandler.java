@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.steps;
 
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -11,6 +12,7 @@ import io.convoy.migration.plan.model.GeneralStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Handles a gate, which is a step that waits until an operator confirms it. */
@@ -24,9 +26,12 @@ class GateHandler implements StatelessHandler<GeneralStep.Gate> {
         List<String> briefing = GateBriefing.find(context.notes(), context.step())
                 .map(GateBriefing::lines)
                 .orElse(List.of());
-        if (context.confirmation().isPresent()) {
-            return new Outcome.Done(Stream.concat(
-                            Stream.of("Confirmed: " + context.confirmation().get()), briefing.stream())
+        // The inventory decides which gates can be waived.
+        Optional<String> confirmation = context.confirmation().or(() -> Optional.of("in advance, by target.waivers")
+                .filter(any -> StepObjections.isWaived(
+                        context, "gate:" + context.step().word())));
+        if (confirmation.isPresent()) {
+            return new Outcome.Done(Stream.concat(Stream.of("Confirmed: " + confirmation.get()), briefing.stream())
                     .toList());
         }
         String question = "Waits for an answer: " + step.question();

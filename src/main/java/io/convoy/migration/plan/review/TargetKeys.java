@@ -31,9 +31,9 @@ public final class TargetKeys implements PlanCheck {
 
     private static final String CASSANDRA = "cassandra-add-datacenter";
     private static final String K8SSANDRA = "k8ssandra-new-cluster";
-    static final String SHARED = "kafka-shared-cluster";
+    public static final String SHARED = "kafka-shared-cluster";
     private static final String DRAIN_OUT = "kafka-drain-out";
-    private static final String MIRROR_MAKER = "kafka-mirror-maker";
+    public static final String MIRROR_MAKER = "kafka-mirror-maker";
     private static final String PRETEND = SimulatedClusters.STRATEGY;
 
     static final List<String> STRATEGIES = List.of(CASSANDRA, K8SSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER, PRETEND);
@@ -175,6 +175,7 @@ public final class TargetKeys implements PlanCheck {
                                     + " access as the cluster's own after the move.",
                             "Use the strategy " + K8SSANDRA + ", or remove target.access."),
             waiver("client").used(ALWAYS, CASSANDRA, K8SSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER),
+            waiver("gate").used(ALWAYS, SHARED),
             waiver("group").used(ALWAYS, DRAIN_OUT, MIRROR_MAKER),
             waiver("table").used(ALWAYS, CASSANDRA, K8SSANDRA),
             waiver("transactions").used(ALWAYS, K8SSANDRA).used(IF_REPLACING, CASSANDRA));

@@ -40,6 +40,7 @@ import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
+import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
@@ -72,12 +73,18 @@ class TargetKeysTest {
     private static final Topology RING = TopologyYaml.read("demo-topology.yaml");
     private static final String SERVICE = "services: [{name: connect, kind: connect}]";
 
-    /** The steps whose handlers read the waivers of each type. */
+    /** The steps whose handlers read the waivers of each type. The proof of replication stands for the gate that follows it. */
     private static final Map<String, List<Class<? extends Step>>> WAIVING_STEPS = Map.of(
-            "client", List.of(CheckEmptyDatacenter.class, LeaveClients.class, StopService.class),
-            "group", List.of(LeaveGroups.class),
-            "table", List.of(VerifyDatacenter.class),
-            "transactions", List.of(CheckConsistency.class));
+            "client",
+            List.of(CheckEmptyDatacenter.class, LeaveClients.class, StopService.class),
+            "group",
+            List.of(LeaveGroups.class),
+            "gate",
+            List.of(KafkaStep.ProveReplication.class),
+            "table",
+            List.of(VerifyDatacenter.class),
+            "transactions",
+            List.of(CheckConsistency.class));
 
     private static final List<Trial> TRIALS = new ArrayList<>();
 

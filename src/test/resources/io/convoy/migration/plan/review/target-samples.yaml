@@ -97,3 +97,4 @@
 - {key: 'waivers[group:]', change: {waivers: [{name: 'group:reports', reason: test}]}}
 - {key: 'waivers[table:]', change: {waivers: [{name: 'table:orders.rows', reason: test}]}}
 - {key: 'waivers[transactions:]', change: {waivers: [{name: 'transactions:orders', reason: test}]}}
+- {key: 'waivers[gate:]', change: {waivers: [{name: 'gate:confirm-new-brokers', reason: test}]}}
