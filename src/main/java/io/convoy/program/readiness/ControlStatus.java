@@ -9,6 +9,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The status of a readiness control, which is a requirement that a person must confirm before clusters may proceed. A
@@ -22,6 +23,7 @@ public record ControlStatus(State state, String evidence, String reason, Optiona
     public static final ControlStatus OPEN = new ControlStatus(State.OPEN, "", "", Optional.empty());
     static final int MAX_TEXT_LENGTH = 2000;
 
+    @Schema(name = "State1")
     public enum State {
         OPEN,
         GAP,

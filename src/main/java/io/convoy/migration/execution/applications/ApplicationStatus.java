@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The run note with an application's position in its latest cutover step. Only polls write it.
@@ -33,6 +34,7 @@ public record ApplicationStatus(
     private static final NoteKey<ApplicationStatus> KEY = new NoteKey<>("application/status", ApplicationStatus.class);
 
     /** Who must act next. */
+    @Schema(name = "State")
     public enum State {
         /** The application waits for Convoy or for another application. */
         WAITING,

@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.notes;
 
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * An item that an abandoned migration run (one that an operator ended without finishing it or rolling it back) leaves
@@ -14,6 +15,7 @@ public record Leftover(Kind kind, String step, String text) {
     private static final NoteKey<StoredLeftovers> KEY = new NoteKey<>("leftovers", StoredLeftovers.class);
 
     /** The kind of leftover, which determines what the operator has to do. */
+    @Schema(name = "Kind")
     public enum Kind {
         /** Data for which the run has not verified that another copy exists. It must not be deleted. */
         UNPROVEN,

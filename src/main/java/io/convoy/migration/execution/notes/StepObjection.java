@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.notes;
 
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * One named reason why a step does not continue. An operator can overrule it by its name.
@@ -11,6 +12,7 @@ import java.util.Optional;
 public record StepObjection(Kind kind, String name, String detail) {
 
     /** The consequence of continuing despite the objection. */
+    @Schema(name = "Kind3")
     public enum Kind {
         /**
          * Continuing deletes acknowledged data, or may do so. The step continues only if an operator explicitly accepts

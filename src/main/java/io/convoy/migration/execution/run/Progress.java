@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The progress of a long-running step.
@@ -15,6 +16,7 @@ import java.util.OptionalDouble;
  * @param gateClosure present while the step is a client gate that is closed
  * @param advancedAt when the work last advanced, if the handler measures that; otherwise every change counts as an advance
  */
+@Schema(name = "Progress1")
 public record Progress(
         String detail,
         OptionalDouble fraction,

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** One line in the diff of two texts. */
 public record LineChange(Kind kind, String text) {
@@ -18,6 +19,7 @@ public record LineChange(Kind kind, String text) {
     private static final int MAX_COMPARED_LINES = 10_000;
 
     /** Whether a line is in both texts, only in the old one, or only in the new one. */
+    @Schema(name = "Kind2")
     public enum Kind {
         SAME,
         REMOVED,

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * An event in the calendar of the fleet's migration.
@@ -31,6 +32,7 @@ public record CalendarEntry(
      * The kind of calendar event. {@code START}, {@code CUTOVER}, {@code NO_RETURN} and {@code END} are forecasts for
      * one cluster, whereas {@code MOVED} is the actual end of its migration.
      */
+    @Schema(name = "Kind1")
     public enum Kind {
         FREEZE("Freeze"),
         HOLD("Hold"),

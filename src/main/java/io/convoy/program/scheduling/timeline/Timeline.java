@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The past and forecast schedule of the fleet's migration.
@@ -33,6 +34,7 @@ public record Timeline(
         List<Hold> holds) {
 
     /** The migration progress of a cluster. */
+    @Schema(name = "Progress")
     public enum Progress {
         MOVED,
         MOVING,
