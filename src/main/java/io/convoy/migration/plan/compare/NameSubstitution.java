@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Replaces the cluster and datacenter names in a reference plan with those of the plan that it is compared with, so
+ * Replaces the names of the cluster, its datacenters, racks and nodes, and their addresses in a reference plan with those of the plan that it is compared with, so
  * that each differing name is reported once instead of at every occurrence. Where the compared plan has an unexpected
  * name, the comparison still shows a difference.
  */
@@ -33,8 +33,12 @@ final class NameSubstitution {
     private static final Set<String> PROSE_FIELDS = Set.of("why", "summary", "message", "remedy");
 
     private final Map<String, String> names = new LinkedHashMap<>();
+
+    /** The node names that differ only by the name of their cluster or datacenter. */
+    private final Set<String> impliedNames = new HashSet<>();
+
     private final Set<String> proseOfOther = new HashSet<>();
-    private final Pattern pattern;
+    private Pattern pattern;
 
     NameSubstitution(JsonNode reference, JsonNode other) {
         names.put(reference.path("cluster").asText(), other.path("cluster").asText());
@@ -47,7 +51,26 @@ final class NameSubstitution {
             }
         }
         PROSE_FIELDS.forEach(field -> proseOfOther.addAll(other.findValuesAsText(field)));
-        pattern = Pattern.compile(names.keySet().stream()
+        pattern = compile(names);
+        NodeNames.forEachPair(reference, other, this::addNodeName);
+        pattern = compile(names);
+    }
+
+    /** Two names never become one, which would hide that racks were merged. A very short name would match other words. */
+    private void addNodeName(String name, String otherName) {
+        if (name.length() > 1
+                && !otherName.isEmpty()
+                && !name.chars().allMatch(Character::isDigit)
+                && !names.containsValue(otherName)) {
+            boolean isImplied = substitute(name).equals(otherName);
+            if (names.putIfAbsent(name, otherName) == null && isImplied) {
+                impliedNames.add(name);
+            }
+        }
+    }
+
+    private static Pattern compile(Map<String, String> names) {
+        return Pattern.compile(names.keySet().stream()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|", "(?<![A-Za-z0-9])(?:", ")(?![A-Za-z0-9])")));
@@ -56,7 +79,7 @@ final class NameSubstitution {
     /** Describes each name that differs, as in {@code shop instead of orders}. */
     List<String> describe() {
         return names.entrySet().stream()
-                .filter(name -> !name.getKey().equals(name.getValue()))
+                .filter(name -> !name.getKey().equals(name.getValue()) && !impliedNames.contains(name.getKey()))
                 .map(name -> name.getValue() + " instead of " + name.getKey())
                 .toList();
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * All differences between two plans. The plans are compared as JSON trees, so a property that is added to the plan
  * format is compared automatically.
  *
- * @param names describes each cluster or datacenter name that differs, as in {@code shop instead of orders}
+ * @param names describes each name or address that differs, as in {@code shop instead of orders}
  * @param changes all other differences, most important first
  */
 public record PlanComparison(List<String> names, List<PlanChange> changes) {
@@ -35,7 +35,7 @@ public record PlanComparison(List<String> names, List<PlanChange> changes) {
     }
 
     /**
-     * Compares the plans of two clusters. The cluster and datacenter names in {@code reference} are first replaced with
+     * Compares the plans of two clusters. The names and addresses in {@code reference} are first replaced with
      * those in {@code other}, so that each differing name is reported only once.
      */
     public static PlanComparison betweenClusters(ChangePlan reference, ChangePlan other) {

@@ -2,10 +2,8 @@ package io.convoy.migration.plan.document;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
-import io.convoy.common.base.Texts;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Overview;
 import io.convoy.migration.plan.model.PlanPhases;
@@ -22,8 +20,6 @@ import java.util.stream.Stream;
  * digest. All texts are plain.
  */
 public final class PlanBrief {
-
-    private static final int MAX_RISKS = 4;
 
     /** What clients notice of a step, by its tag. {@link StepDescription} has the full texts. */
     private static final Map<String, String> EFFECTS = Map.of(
@@ -121,20 +117,7 @@ public final class PlanBrief {
     }
 
     private List<String> describeRisks(int residualRisks) {
-        List<Finding> warnings = plan.findingsOf(Finding.Severity.WARNING);
-        List<String> lines = new ArrayList<>();
-        warnings.stream().limit(MAX_RISKS).forEach(warning -> lines.add(warning.subject() + ": " + warning.message()));
-        if (warnings.size() > MAX_RISKS) {
-            lines.add("Further warnings: "
-                    + Texts.abbreviateList(
-                            warnings.stream()
-                                    .skip(MAX_RISKS)
-                                    .map(Finding::subject)
-                                    .distinct()
-                                    .toList(),
-                            MAX_RISKS)
-                    + ".");
-        }
+        List<String> lines = new ArrayList<>(PlanRisks.describe(plan));
         if (isSketch()) {
             lines.add("The cluster itself has not been checked.");
         }

@@ -17,7 +17,7 @@ public record ReviewGroupDetail(
     /**
      * One plan of the group.
      *
-     * @param names the cluster and datacenter names that this plan uses in place of those in the reference plan
+     * @param names the names and addresses that this plan uses in place of those in the reference plan
      * @param differences the number of differences from the reference plan, apart from those names
      * @param outliers why the plan should be read separately; usually empty
      */

@@ -1,5 +1,6 @@
 package io.convoy.web.console.plans;
 
+import io.convoy.common.base.Texts;
 import io.convoy.migration.plan.compare.ChangeTopic;
 import io.convoy.web.api.plans.ReviewGroup;
 import io.convoy.web.api.plans.ReviewGroupDetail;
@@ -7,7 +8,6 @@ import io.convoy.web.console.page.ConsoleUrl;
 import io.convoy.web.console.page.PageView;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * A group of similar change plans, prepared for its page. The reviewer reads one plan, the reference, and sees only how
@@ -20,7 +20,7 @@ record GroupView(ReviewGroupDetail detail, String focus, ConsoleUrl url) {
     /**
      * One plan of the group.
      *
-     * @param names the datacenter names that this plan uses in place of those in the reference plan
+     * @param names the first names that this plan uses in place of those in the reference plan
      */
     record MemberRow(
             QueueRow row,
@@ -40,12 +40,12 @@ record GroupView(ReviewGroupDetail detail, String focus, ConsoleUrl url) {
         return new QueueRow(detail.reference());
     }
 
-    /** Returns the plans, outliers first, then the largest. */
+    /** Returns the plans, outliers first and among them those with the most warnings, then the largest. */
     public List<MemberRow> members() {
         return detail.members().stream()
                 .map(member -> new MemberRow(
                         new QueueRow(member.review()),
-                        member.names().stream().skip(1).collect(Collectors.joining(", ")),
+                        Texts.abbreviateList(member.names().stream().skip(1).toList(), 2),
                         member.differences(),
                         member.review().cluster().equals(group().reference()),
                         url.withParameter("cluster", member.review().cluster()) + "#differences",
@@ -54,6 +54,7 @@ record GroupView(ReviewGroupDetail detail, String focus, ConsoleUrl url) {
                         String.join("; ", member.outliers())))
                 .sorted(Comparator.comparing(
                                 (MemberRow member) -> member.outliers().isEmpty())
+                        .thenComparingLong(member -> -member.row().item().warnings())
                         .thenComparingInt(member -> -member.nodes()))
                 .toList();
     }

@@ -51,6 +51,23 @@ class PlanComparisonTest {
     }
 
     @Test
+    void otherAddressesAndRacksAreNamesButMergedRacksAreADifference() throws IOException {
+        ChangePlan reference = readSample("orders", text -> text);
+
+        PlanComparison renamed = PlanComparison.betweenClusters(
+                reference, readSample("orders", text -> text.replaceAll("127\\.\\d+\\.", "127.77.")
+                        .replaceAll("\\br1\\b", "east")));
+
+        assertThat(renamed.changes()).isEmpty();
+        assertThat(renamed.names()).contains("east instead of r1").hasSize(7);
+        assertThat(PlanComparison.betweenClusters(
+                                reference, readSample("orders", text -> text.replace("rack: r2", "rack: r1")))
+                        .changes())
+                .extracting(PlanChange::text)
+                .anyMatch(text -> text.contains("rack: r1 instead of r2"));
+    }
+
+    @Test
     void aNameThatIsNotReplacedInOnePlaceIsADifference() throws IOException {
         ChangePlan other = readSample("orders", text -> rename(text).replaceFirst("source: east", "source: dc_old"));
 
