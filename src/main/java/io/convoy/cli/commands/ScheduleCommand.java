@@ -10,6 +10,7 @@ import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.ScheduleText;
 import io.convoy.cli.output.TimestampFormatter;
 import io.convoy.common.base.ClusterName;
+import io.convoy.program.assessment.Readiness;
 import io.convoy.program.scheduling.service.ProgramSchedule;
 import java.util.HashMap;
 import java.util.List;
@@ -90,12 +91,28 @@ final class ScheduleCommand implements Callable<Integer> {
     static int commit(
             @Parameters(paramLabel = "WAVE") String wave,
             @Option(names = "--remove", description = "Withdraw the dates instead.") boolean remove,
+            @Option(
+                            names = "--p80",
+                            description = "Commit later dates, which each cutover meets in 80 %% of the simulations.")
+                    boolean p80,
             @Mixin CommandSession session) {
+        String path = "/program/commitments/" + UrlText.encode(wave);
+        if (remove) {
+            return putOrDelete(
+                    session,
+                    path,
+                    Optional.empty(),
+                    response -> List.of("The dates of wave " + wave + " are withdrawn"));
+        }
+        Readiness readiness = session.client().get(path + "/readiness", Readiness.class);
         return putOrDelete(
                 session,
-                "/program/commitments/" + UrlText.encode(wave),
-                remove ? Optional.empty() : Optional.of(Map.of()),
-                response -> List.of("The dates of wave " + wave + " are " + (remove ? "withdrawn" : "committed")));
+                path + (p80 ? "?p80=true" : ""),
+                Optional.of(Map.of()),
+                response -> List.of(
+                        "The dates of wave " + wave + " are committed",
+                        readiness.describe() + " Dates are announced only for approved plans.",
+                        p80 ? "They are P80 dates." : "They have no reserve. For P80 dates, repeat this with --p80."));
     }
 
     @Command(

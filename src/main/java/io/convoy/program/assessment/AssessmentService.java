@@ -17,9 +17,14 @@ import io.convoy.inventory.store.ResolvedCluster;
 import io.convoy.inventory.store.StoredCluster;
 import io.convoy.inventory.store.WriteRequest;
 import io.convoy.program.assessment.ClusterAssessment.Verdict;
+import io.convoy.program.rules.admission.Phase;
+import io.convoy.program.rules.admission.ProgramRoster;
+import io.convoy.program.rules.admission.ProgramSituation;
+import io.convoy.program.rules.model.ProgramMember;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +85,30 @@ public class AssessmentService {
         });
         workers.dispatch();
         return started;
+    }
+
+    public Readiness readReadiness(
+            ProgramRoster roster, ProgramSituation situation, Predicate<ProgramMember> isSelected) {
+        Map<String, Verdict> verdicts = store.listRows().stream()
+                .flatMap(row -> row.result().stream())
+                .map(StoredResult::assessment)
+                .collect(Collectors.toMap(ClusterAssessment::cluster, ClusterAssessment::verdict));
+        List<ProgramMember> waiting = roster.members().stream()
+                .filter(isSelected)
+                .filter(member -> situation.progressOf(member).phase() == Phase.NOT_STARTED)
+                .toList();
+        List<Verdict> found = waiting.stream()
+                .map(member -> verdicts.getOrDefault(member.cluster().value(), Verdict.SKIPPED))
+                .toList();
+        return new Readiness(
+                waiting.size(),
+                Collections.frequency(found, Verdict.READY),
+                Collections.frequency(found, Verdict.BLOCKED),
+                Collections.frequency(found, Verdict.SKIPPED),
+                (int) waiting.stream()
+                        .filter(member ->
+                                situation.progressOf(member).planProblem().isEmpty())
+                        .count());
     }
 
     public long countPending() {

@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param agreedCutover the time, or the beginning of the day, that was agreed for the cutover
  * @param noReturn the time after which the migration cannot be rolled back
  * @param daysLate by how many whole days the migration ends later than in the baseline, a saved copy of the schedule
+ * @param tentative whether the dates still depend on an approval, a start or a repair
+ * @param settings the lines to copy into an application's configuration at the switch
  * @param rehearsal whether the migration is only rehearsed, so that the customer must not change any application
  */
 public record CustomerCluster(
@@ -36,7 +38,9 @@ public record CustomerCluster(
         Optional<Instant> end,
         long daysLate,
         List<CustomerTask> tasks,
-        boolean rehearsal) {
+        boolean rehearsal,
+        boolean tentative,
+        List<String> settings) {
 
     public CustomerCluster {
         movesTo = List.copyOf(movesTo);
@@ -56,6 +60,7 @@ public record CustomerCluster(
             boolean callsWebhook,
             MigrationStatus status,
             Optional<ClusterDates> dates,
+            boolean isTentative,
             Optional<String> question,
             boolean isRehearsal) {
         MigrationState state = status.state();
@@ -87,7 +92,31 @@ public record CustomerCluster(
                         .map(slip -> Math.max(0, slip.toDays()))
                         .orElse(0L),
                 isOver(state) ? List.of() : isRehearsal ? tasks.listForRehearsal(question) : tasks.listAll(question),
-                isRehearsal);
+                isRehearsal,
+                isTentative,
+                isOver(state) || isRehearsal ? List.of() : ClientSettings.of(cluster, strategy));
+    }
+
+    /** Leaves out the requests to the whole cluster. The owner of an application must wait for its own question. */
+    public CustomerCluster withoutRequests() {
+        return new CustomerCluster(
+                cluster,
+                software,
+                migrationState,
+                (rehearsal ? "Rehearsal: " : "") + describe(migrationState),
+                movesTo,
+                start,
+                cutover,
+                agreedCutover,
+                noReturn,
+                end,
+                daysLate,
+                tasks.stream()
+                        .filter(task -> task.timing() != CustomerTask.TaskTiming.NOW)
+                        .toList(),
+                rehearsal,
+                tentative,
+                settings);
     }
 
     private static boolean isOver(MigrationState state) {

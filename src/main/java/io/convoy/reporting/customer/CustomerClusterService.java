@@ -14,6 +14,7 @@ import io.convoy.program.scheduling.lifecycle.MigrationState;
 import io.convoy.program.scheduling.service.ClusterDates;
 import io.convoy.program.scheduling.service.Rehearsals;
 import io.convoy.program.scheduling.service.ScheduleService;
+import io.convoy.program.scheduling.service.ScheduleSnapshot;
 import io.convoy.program.scheduling.state.FleetStatus;
 import io.convoy.program.scheduling.state.MigrationStatus;
 import io.convoy.program.scheduling.state.MigrationStatusService;
@@ -65,7 +66,8 @@ public class CustomerClusterService {
 
     /** Lists the selected clusters. Call it outside a transaction, as {@link ScheduleService} requires. */
     public List<CustomerCluster> listClusters(Predicate<Cluster> isSelected) {
-        Map<ClusterName, ClusterDates> dates = schedules.current().byCluster();
+        ScheduleSnapshot snapshot = schedules.currentSnapshot();
+        Map<ClusterName, ClusterDates> dates = snapshot.schedule().byCluster();
         FleetStatus fleet = statuses.readAll();
         Set<ClusterName> rehearsed = rehearsals.listClusters();
         return inventory.listClusters().stream()
@@ -73,12 +75,14 @@ public class CustomerClusterService {
                 .map(cluster -> {
                     MigrationStatus status = fleet.statusOf(cluster.name());
                     String strategy = findStrategy(cluster);
+                    Optional<ClusterDates> scheduled = Optional.ofNullable(dates.get(cluster.name()));
                     return CustomerCluster.of(
                             cluster,
                             strategy,
                             callsWebhook(cluster, strategy, status),
                             status,
-                            Optional.ofNullable(dates.get(cluster.name())),
+                            scheduled,
+                            scheduled.filter(snapshot::canAnnounce).isEmpty(),
                             findQuestion(status),
                             rehearsed.contains(cluster.name()));
                 })

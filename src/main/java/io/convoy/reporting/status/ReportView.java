@@ -61,7 +61,10 @@ record ReportView(StatusReport report) {
             return "No cluster is in a wave yet.";
         }
         return counts.moved() + " of " + Plurals.format(counts.clusters(), "cluster has", "clusters have") + " moved, "
-                + report.moved().size() + " in this period. " + describeEnd() + " " + describeNeeds();
+                + report.moved().size() + " in this period. " + describeEnd() + " " + describeNeeds()
+                + (report.readiness().clusters() == 0
+                        ? ""
+                        : " " + report.readiness().describe());
     }
 
     private String describeEnd() {

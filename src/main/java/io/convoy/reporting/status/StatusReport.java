@@ -2,6 +2,7 @@ package io.convoy.reporting.status;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.convoy.common.base.ClusterName;
+import io.convoy.program.assessment.Readiness;
 import io.convoy.program.cost.estimate.ClusterCost;
 import io.convoy.program.cost.estimate.CostReport;
 import io.convoy.program.cost.estimate.Costs;
@@ -27,7 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param simulated whether the report comes from a sandbox
  * @param rehearsed the clusters whose migrations are only rehearsed; they count in every figure
  * @param schedule the dates of the program and its waves; its list of clusters is empty
- * @param upcoming the cutovers of the next seven days
+ * @param upcoming the cutovers of the next seven days that can be announced
  * @param decisions the action items that wait for a person, those that hold up the most clusters first
  * @param cost empty in a report on a part of the fleet, because prices reveal the company's discounts
  * @param controls the readiness controls that are unmet, or only accepted for a time
@@ -51,7 +52,8 @@ public record StatusReport(
         Optional<CostSummary> cost,
         List<OpenControl> controls,
         AftercareSummary aftercare,
-        List<Person> people) {
+        List<Person> people,
+        Readiness readiness) {
 
     /** How the scheduled end compares with the deadline and the baseline. */
     @Schema(name = "ReportOutlook")

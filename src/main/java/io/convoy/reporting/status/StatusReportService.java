@@ -9,6 +9,7 @@ import io.convoy.program.aftercare.AftercareItem;
 import io.convoy.program.aftercare.AftercareService;
 import io.convoy.program.aftercare.AftercareState;
 import io.convoy.program.aftercare.ClusterAftercare;
+import io.convoy.program.assessment.AssessmentService;
 import io.convoy.program.cost.service.CostService;
 import io.convoy.program.people.People;
 import io.convoy.program.people.PeopleService;
@@ -24,6 +25,7 @@ import io.convoy.program.scheduling.service.ClusterDates;
 import io.convoy.program.scheduling.service.ProgramSchedule;
 import io.convoy.program.scheduling.service.Rehearsals;
 import io.convoy.program.scheduling.service.ScheduleService;
+import io.convoy.program.scheduling.service.ScheduleSnapshot;
 import io.convoy.program.scheduling.state.FleetStatus;
 import io.convoy.program.scheduling.state.MigrationStatus;
 import io.convoy.program.scheduling.state.RunPosition;
@@ -75,6 +77,7 @@ public class StatusReportService {
     private final PeopleService peopleService;
     private final SandboxMode sandbox;
     private final Rehearsals rehearsals;
+    private final AssessmentService assessments;
 
     StatusReportService(
             ScheduleService schedules,
@@ -85,7 +88,9 @@ public class StatusReportService {
             AftercareService aftercare,
             PeopleService peopleService,
             SandboxMode sandbox,
-            Rehearsals rehearsals) {
+            Rehearsals rehearsals,
+            AssessmentService assessments) {
+        this.assessments = assessments;
         this.schedules = schedules;
         this.actionItems = actionItems;
         this.runs = runs;
@@ -99,7 +104,8 @@ public class StatusReportService {
 
     /** Creates the report. {@code since} is the start of its period; by default a week ago. */
     public StatusReport createReport(ReportScope scope, Optional<Instant> since) {
-        ProgramSchedule schedule = scope.restrict(schedules.current());
+        ScheduleSnapshot snapshot = schedules.currentSnapshot();
+        ProgramSchedule schedule = scope.restrict(snapshot.schedule());
         ActionItemService.ActionItemList agenda = actionItems.listActionItems(scope::covers, schedule);
         FleetStatus fleet = agenda.fleet();
         Instant now = fleet.situation().now();
@@ -120,7 +126,11 @@ public class StatusReportService {
                 withoutClusters(schedule),
                 listWaves(schedule, agenda.clusters()),
                 listInPeriod(schedule, dates -> dates.end().filter(end -> dates.phase() == Phase.SUCCEEDED), from, now),
-                listInPeriod(schedule, ClusterDates::cutover, schedule.computedAt(), now.plus(WEEK)),
+                listInPeriod(
+                        schedule,
+                        dates -> dates.cutover().filter(cutover -> snapshot.canAnnounce(dates)),
+                        schedule.computedAt(),
+                        now.plus(WEEK)),
                 listTrouble(agenda.clusters(), scope, people, fleet),
                 listDecisions(agenda.items(), scope, people, fleet),
                 BurnUp.of(schedule),
@@ -130,7 +140,8 @@ public class StatusReportService {
                 summarizeAftercare(aftercare.listClusters().stream()
                         .filter(cluster -> scope.covers(cluster.cluster()))
                         .toList()),
-                people.all());
+                people.all(),
+                assessments.readReadiness(fleet.roster(), fleet.situation(), member -> scope.covers(member.cluster())));
     }
 
     private static ProgramSchedule withoutClusters(ProgramSchedule schedule) {

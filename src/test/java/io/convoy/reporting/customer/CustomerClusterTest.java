@@ -45,7 +45,14 @@ class CustomerClusterTest {
                 Optional.of(run),
                 Optional.of(new RunPosition(1, 9, phase, "", 0)));
         return CustomerCluster.of(
-                        CLUSTER, "cassandra-add-datacenter", false, status, Optional.empty(), Optional.empty(), false)
+                        CLUSTER,
+                        "cassandra-add-datacenter",
+                        false,
+                        status,
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        false)
                 .tasks()
                 .stream()
                 .map(CustomerTask::timing)

@@ -114,7 +114,7 @@ class ApplicationsTest {
                 .cookie("convoy-session", session)
                 .get("/ui")
                 .then()
-                .header("Location", endsWith("/ui/applications"));
+                .header("Location", endsWith("/ui/my-clusters"));
         assertThat(FormPage.request()
                         .cookie("convoy-session", session)
                         .get("/ui/applications")

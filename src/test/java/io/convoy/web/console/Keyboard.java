@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Operates the browser with the keyboard alone, so that a test fails if Tab does not reach a control. */
-record Keyboard(Browser browser) {
+public record Keyboard(Browser browser) {
 
     private static final int MAX_TABS = 150;
     private static final int CONTROL_MODIFIER = 2;
@@ -16,7 +16,7 @@ record Keyboard(Browser browser) {
             "(one => one == document.body ? '' : (one.ariaLabel || (one.labels?.[0] ?? one).textContent).trim())(document.activeElement)";
 
     /** Tabs to the next link, button or field whose name begins with the given text. */
-    Keyboard tabTo(String name) {
+    public Keyboard tabTo(String name) {
         for (int tabs = 0; tabs < MAX_TABS; tabs++) {
             key("Tab", 9, "", 0);
             if (browser.evaluate(FOCUSED_NAME_SCRIPT).asText().startsWith(name)) {
@@ -28,12 +28,12 @@ record Keyboard(Browser browser) {
     }
 
     /** Expands the collapsed section with the given name. */
-    Keyboard expandSection(String name) {
+    public Keyboard expandSection(String name) {
         return tabTo(name).pressEnter();
     }
 
     /** Follows a link or submits a form, and waits for a new page that contains the text. */
-    Keyboard activateAndAwait(String name, String expectedText) {
+    public Keyboard activateAndAwait(String name, String expectedText) {
         tabTo(name);
         browser.evaluate("window.left = true");
         pressEnter();
@@ -51,7 +51,7 @@ record Keyboard(Browser browser) {
         return key(String.valueOf(letter), Character.toUpperCase(letter), "", CONTROL_MODIFIER);
     }
 
-    Keyboard type(String text) {
+    public Keyboard type(String text) {
         browser.sendCommand("Input.insertText", Map.of("text", text));
         return this;
     }

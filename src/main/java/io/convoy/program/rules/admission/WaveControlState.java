@@ -29,7 +29,7 @@ public record WaveControlState(WaveState state, int acknowledgedFailures, Option
      * Returns whether the operator's start of the wave covers this cluster. It does not if the start was limited to a
      * list of clusters and this one was added later.
      */
-    boolean includes(ClusterName cluster) {
+    public boolean includes(ClusterName cluster) {
         return members.map(clusters -> clusters.contains(cluster)).orElse(true);
     }
 }

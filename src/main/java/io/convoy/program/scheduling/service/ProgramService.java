@@ -23,6 +23,7 @@ import io.convoy.program.rules.selection.Selector;
 import io.convoy.program.rules.windows.AgreedCutover;
 import io.convoy.program.scheduling.admission.RosterCache;
 import io.convoy.program.scheduling.store.ProgramStore;
+import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
@@ -209,18 +210,26 @@ public class ProgramService {
     }
 
     /** Commits the dates that a wave has in the snapshot, unless the program has changed since. */
-    @Transactional
-    public void commitWave(ScheduleSnapshot snapshot, String wave, Actor actor) {
-        amendProgram(
-                program -> {
-                    if (!ProgramSerializer.toJson(program)
-                            .equals(ProgramSerializer.toJson(snapshot.roster().program()))) {
-                        throw Refusal.conflict("The program has just changed: check the dates, then commit them again");
-                    }
-                    return WaveCommitment.of(snapshot.schedule(), wave).applyTo(program);
-                },
-                "Committed the dates of wave " + wave,
-                actor);
+    public void commitWave(ScheduleSnapshot snapshot, String wave, boolean isP80, Actor actor) {
+        WaveCommitment commitment = WaveCommitment.of(snapshot.schedule(), wave);
+        // The simulations run before the transaction, which has a time limit.
+        Program committed = isP80
+                ? commitment.applyP80To(snapshot.scenario(), program -> QuarkusTransaction.joiningExisting()
+                        .call(() -> rosterCache.buildRoster(program)))
+                : commitment.applyTo(snapshot.roster().program());
+        QuarkusTransaction.joiningExisting()
+                .run(() -> amendProgram(
+                        program -> {
+                            if (!ProgramSerializer.toJson(program)
+                                    .equals(ProgramSerializer.toJson(
+                                            snapshot.roster().program()))) {
+                                throw Refusal.conflict(
+                                        "The program has just changed: check the dates, then commit them again");
+                            }
+                            return committed;
+                        },
+                        "Committed the dates of wave " + wave,
+                        actor));
     }
 
     /** Removes a wave's committed dates. Removing them again has no effect. */

@@ -2,8 +2,10 @@ package io.convoy.program.scheduling.service;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.program.rules.admission.ClusterProgress;
+import io.convoy.program.rules.admission.Phase;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.admission.ProgramSituation;
+import io.convoy.program.rules.admission.WaveControlState;
 import io.convoy.program.scheduling.store.BaselineEntry;
 import io.convoy.program.simulation.run.Scenario;
 import java.time.Instant;
@@ -33,6 +35,32 @@ public record ScheduleSnapshot(
             List<BaselineEntry> baseline) {
         return new ScheduleSnapshot(
                 situation, scenario, runStarts, baseline, new ScheduleBuilder(scenario, runStarts, baseline).build());
+    }
+
+    /**
+     * Returns whether a cluster's dates may be announced. The schedule assumes approvals and starts, so a cluster needs a
+     * plan that can run, and a started wave or an agreed date. The dates of a failed run are unknown until it continues.
+     */
+    public boolean canAnnounce(ClusterDates dates) {
+        ClusterProgress progress = progressOf(dates);
+        if (progress.phase() != Phase.NOT_STARTED) {
+            return !progress.needsAttention();
+        }
+        WaveControlState wave = situation.waveStatusOf(dates.wave());
+        boolean isDecided =
+                switch (wave.state()) {
+                    case PLANNED -> dates.agreed().isPresent();
+                    case STARTED ->
+                        wave.includes(dates.cluster()) || dates.agreed().isPresent();
+                    case PAUSED, ABORTED -> false;
+                };
+        return isDecided
+                && progress.planProblem().isEmpty()
+                && progress.unmetControl().isEmpty();
+    }
+
+    public ClusterProgress progressOf(ClusterDates dates) {
+        return situation.progressOf(roster().findMember(dates.cluster()).orElseThrow());
     }
 
     public ProgramRoster roster() {

@@ -3,12 +3,19 @@ package io.convoy.program.scheduling.service;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.Quoted;
+import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.windows.AgreedCutover;
+import io.convoy.program.simulation.forecast.MonteCarloForecast;
+import io.convoy.program.simulation.forecast.TimePercentiles;
+import io.convoy.program.simulation.run.Scenario;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -16,6 +23,9 @@ import java.util.stream.Collectors;
  * were agreed for a single cluster are never changed.
  */
 record WaveCommitment(String wave, List<ClusterDates> clusters) {
+
+    private static final int SIMULATIONS = 100;
+    private static final int MAX_ROUNDS = 60;
 
     static WaveCommitment of(ProgramSchedule schedule, String wave) {
         if (schedule.findWave(wave).isEmpty()) {
@@ -53,6 +63,53 @@ record WaveCommitment(String wave, List<ClusterDates> clusters) {
             }
         }
         return program.withCutovers(List.copyOf(cutovers.values()));
+    }
+
+    /**
+     * Commits days that each cutover meets in 80 % of the simulations. A cluster that waits for its day delays those
+     * behind it, so the forecast is repeated until no day is missed.
+     */
+    Program applyP80To(Scenario scenario, Function<Program, ProgramRoster> toRoster) {
+        Program program = applyTo(scenario.roster().program());
+        Set<ClusterName> ahead = clusters.stream()
+                .filter(dates -> dates.cutover().isPresent())
+                .map(ClusterDates::cluster)
+                .collect(Collectors.toSet());
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            Scenario committed = scenario.withRoster(toRoster.apply(program));
+            // The schedule itself must meet the days too, although its order of clusters can be a rare one.
+            List<AgreedCutover> cutovers = postponeAll(
+                    postponeAll(program.cutovers(), MonteCarloForecast.forecastCutovers(committed, ahead, SIMULATIONS)),
+                    MonteCarloForecast.forecastCutovers(committed.withoutRandomness(), ahead, 1));
+            if (cutovers.equals(program.cutovers())) {
+                return program;
+            }
+            program = program.withCutovers(cutovers);
+        }
+        throw Refusal.conflict("No dates were committed, because the clusters of wave " + wave
+                + " delay each other too much for P80 dates. Split the wave, or raise its limits");
+    }
+
+    private static List<AgreedCutover> postponeAll(
+            List<AgreedCutover> cutovers, Map<ClusterName, TimePercentiles> forecast) {
+        return cutovers.stream()
+                .map(cutover -> {
+                    TimePercentiles times = forecast.get(cutover.cluster());
+                    return times != null && isCommitted(cutover) ? postpone(cutover, times.p80()) : cutover;
+                })
+                .toList();
+    }
+
+    private static AgreedCutover postpone(AgreedCutover cutover, Instant p80) {
+        if (p80.equals(Instant.MAX)) {
+            throw Refusal.conflict("No dates were committed, because " + cutover.cluster()
+                    + " reaches its cutover in less than 80 % of the simulations");
+        }
+        // A committed date has its own lead, so the expected duration is not used.
+        AgreedCutover.Times times = cutover.resolve(Duration.ZERO);
+        return p80.isBefore(times.cutover().to())
+                ? cutover
+                : AgreedCutover.commit(cutover.cluster(), times.earliestStart(), p80);
     }
 
     Program removeFrom(Program program) {

@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -52,6 +54,26 @@ public record MonteCarloForecast(
             checkpoint.run();
         });
         return aggregate(scenario, simulationCount, endSeconds);
+    }
+
+    /** Forecasts when the cutovers of some clusters begin. */
+    public static Map<ClusterName, TimePercentiles> forecastCutovers(
+            Scenario scenario, Set<ClusterName> clusters, int simulationCount) {
+        List<Map<ClusterName, Instant>> simulations = IntStream.rangeClosed(1, simulationCount)
+                .parallel()
+                .mapToObj(seed -> {
+                    MilestoneRecorder milestones = new MilestoneRecorder();
+                    Simulator.simulate(scenario, seed, milestones);
+                    return milestones.cutovers();
+                })
+                .toList();
+        return clusters.stream()
+                .collect(Collectors.toMap(
+                        cluster -> cluster,
+                        cluster -> TimePercentiles.of(simulations.stream()
+                                .map(cutovers -> cutovers.get(cluster))
+                                .mapToLong(time -> time == null ? NEVER : time.getEpochSecond())
+                                .toArray())));
     }
 
     private static MonteCarloForecast aggregate(Scenario scenario, int simulationCount, long[][] endSeconds) {

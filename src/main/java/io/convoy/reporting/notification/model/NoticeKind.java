@@ -49,6 +49,11 @@ public enum NoticeKind {
         return eventType.matches(pattern);
     }
 
+    /** Returns whether the owners of a cluster's applications are told too. They get their own questions, and see no plan. */
+    public boolean concernsApplications() {
+        return !isWait() && this != PLAN_NEEDS_REVIEW && this != PLAN_COMMENTED;
+    }
+
     public boolean isWait() {
         return this == GATE_WAITING || this == ACTION_WAITING;
     }

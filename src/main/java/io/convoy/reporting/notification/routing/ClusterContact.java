@@ -10,9 +10,14 @@ import java.util.Optional;
  * The properties of a cluster that determine who is notified about it.
  *
  * @param ownerAddresses the e-mail addresses found in the cluster's {@code owner.contact} in the inventory
+ * @param applicationAddresses the distinct addresses of the owners of its applications
  */
 public record ClusterContact(
-        SchedulingSubject subject, Optional<String> wave, List<String> ownerAddresses, boolean isRehearsed) {
+        SchedulingSubject subject,
+        Optional<String> wave,
+        List<String> ownerAddresses,
+        List<String> applicationAddresses,
+        boolean isRehearsed) {
 
     public ClusterContact {
         ownerAddresses = List.copyOf(ownerAddresses);

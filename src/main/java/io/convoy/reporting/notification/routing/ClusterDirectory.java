@@ -2,6 +2,8 @@ package io.convoy.reporting.notification.routing;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.EmailAddresses;
+import io.convoy.inventory.applications.Application;
+import io.convoy.inventory.applications.ApplicationStore;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.program.rules.admission.ProgramRoster;
@@ -24,8 +26,11 @@ public class ClusterDirectory {
     private final InventoryStore inventory;
     private final RosterCache rosterCache;
     private final Rehearsals rehearsals;
+    private final ApplicationStore applications;
 
-    ClusterDirectory(InventoryStore inventory, RosterCache rosterCache, Rehearsals rehearsals) {
+    ClusterDirectory(
+            InventoryStore inventory, RosterCache rosterCache, Rehearsals rehearsals, ApplicationStore applications) {
+        this.applications = applications;
         this.inventory = inventory;
         this.rosterCache = rosterCache;
         this.rehearsals = rehearsals;
@@ -36,6 +41,7 @@ public class ClusterDirectory {
     public Map<String, ClusterContact> loadContacts() {
         ProgramRoster roster = rosterCache.current();
         Set<ClusterName> rehearsed = rehearsals.listClusters();
+        List<Application> declared = applications.loadLatest().applications();
         Map<String, ClusterContact> contacts = new TreeMap<>();
         for (Cluster cluster : inventory.listClusters()) {
             Optional<ProgramMember> member = roster.findMember(cluster.name());
@@ -50,6 +56,16 @@ public class ClusterDirectory {
                                     .contact()
                                     .map(EmailAddresses::findAll)
                                     .orElse(List.of()),
+                            declared.stream()
+                                    .filter(application -> application.usesCluster(cluster.name()))
+                                    .flatMap(application ->
+                                            EmailAddresses.findAll(application
+                                                            .owner()
+                                                            .contact()
+                                                            .orElse(""))
+                                                    .stream())
+                                    .distinct()
+                                    .toList(),
                             rehearsed.contains(cluster.name())));
         }
         return contacts;

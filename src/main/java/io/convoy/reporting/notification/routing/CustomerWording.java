@@ -52,7 +52,7 @@ final class CustomerWording {
                         "Your applications switch to the new servers of " + cluster + " on "
                                 + NoticeDates.formatDay(event, "cutover"),
                         "The switch is expected on " + NoticeDates.formatTime(event, "cutover")
-                                + ". The page below says how to prepare.",
+                                + ". The page below says how to prepare, and has the new settings.",
                         page);
             case FORECAST_SLIPPED ->
                 new Wording(

@@ -85,8 +85,19 @@ public final class NoticeRouter {
                     .forEach(routed -> usedAddresses.add(routed.address()));
             addressed.addAll(forTeam);
         }
-        clusters.forEach(cluster -> addressed.addAll(
-                routeToCustomers(route, describeForCustomer(kind, event, cluster), cluster, usedAddresses)));
+        for (ClusterContact cluster : clusters) {
+            Notice notice = describeForCustomer(kind, event, cluster);
+            List<AddressedNotice> forCustomers = routeToCustomers(route, notice, cluster, usedAddresses);
+            addressed.addAll(forCustomers);
+            if (kind.concernsApplications() && route.recipients().contains(Route.OWNER)) {
+                cluster.applicationAddresses().stream()
+                        .filter(address -> !usedAddresses.contains(address)
+                                && forCustomers.stream()
+                                        .noneMatch(sent -> sent.address().equals(address)))
+                        .forEach(address ->
+                                addressed.add(new AddressedNotice(Route.OWNER, address, notice, Optional.empty())));
+            }
+        }
         return addressed;
     }
 
@@ -115,7 +126,7 @@ public final class NoticeRouter {
                                 + cluster.name(),
                         "The page below shows whether this request is still open, and takes your answer: \""
                                 + event.detail("text") + "\".",
-                        "/ui/applications",
+                        ConsolePaths.ofCustomerCluster(cluster.name()),
                         event.at()),
                 kind,
                 event,

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,11 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
     record Event(EventType type, String subject, Map<String, String> details) {}
 
     /** Creates an event for each cutover that is at most {@code lead} away and has not been announced for that date. */
-    static ScheduleChanges ofCutovers(ProgramSchedule schedule, Map<String, Instant> previous, Duration lead) {
+    static ScheduleChanges ofCutovers(
+            ProgramSchedule schedule,
+            Predicate<ClusterDates> canAnnounce,
+            Map<String, Instant> previous,
+            Duration lead) {
         ScheduleChanges changes = new ScheduleChanges(new HashMap<>(), new ArrayList<>());
         for (ClusterDates dates : schedule.clusters()) {
             String subject = subjectOf(dates);
@@ -44,6 +49,7 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
             // Changes of an agreed date have their own event, so its reminder is repeated only after a long delay.
             Duration tolerance = dates.agreed().isPresent() ? lead.plus(CUTOVER_TOLERANCE) : CUTOVER_TOLERANCE;
             Optional<Instant> toAnnounce = dates.cutover()
+                    .filter(cutover -> canAnnounce.test(dates))
                     .filter(cutover -> !cutover.isAfter(schedule.computedAt().plus(lead)))
                     .filter(cutover -> told.filter(time -> isWithin(time, cutover, tolerance))
                             .isEmpty());
@@ -55,7 +61,8 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
     }
 
     /** Creates an event when an agreed date is set, changed or withdrawn, and when its cutover moves by a day. */
-    static ScheduleChanges ofAgreedDates(ProgramSchedule schedule, Map<String, Instant> previous) {
+    static ScheduleChanges ofAgreedDates(
+            ProgramSchedule schedule, Predicate<ClusterDates> canAnnounce, Map<String, Instant> previous) {
         ScheduleChanges changes = new ScheduleChanges(new HashMap<>(), new ArrayList<>());
         for (ClusterDates dates : schedule.clusters()) {
             String subject = subjectOf(dates);
@@ -66,6 +73,7 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
                         .filter(previous::containsKey)
                         .forEach(key -> changes.announced.put(key, previous.get(key)));
                 dates.cutover()
+                        .filter(cutover -> canAnnounce.test(dates))
                         .ifPresent(cutover ->
                                 changes.compareAgreed(dates, dates.agreed().orElseThrow(), cutover));
             } else if (told != null && (isAhead || dates.phase() == Phase.SKIPPED)) {
@@ -113,7 +121,11 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
      * it is measured from the end date in the baseline schedule or, without a baseline, from the first end date that
      * this method saw.
      */
-    static ScheduleChanges ofEnds(ProgramSchedule schedule, Map<String, Instant> previous, Duration threshold) {
+    static ScheduleChanges ofEnds(
+            ProgramSchedule schedule,
+            Predicate<ClusterDates> canAnnounce,
+            Map<String, Instant> previous,
+            Duration threshold) {
         ScheduleChanges changes = new ScheduleChanges(new HashMap<>(), new ArrayList<>());
         if (schedule.status() == ProgramSchedule.Status.SCHEDULED
                 || schedule.status() == ProgramSchedule.Status.NEVER_ENDS) {
@@ -124,7 +136,12 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
                 // The same change is announced as one of the agreed cutover.
                 dates.end().ifPresent(end -> changes.announced.put(subjectOf(dates), end));
             } else {
-                changes.compareEnd(subjectOf(dates), dates.end(), dates.baselineEnd(), previous, threshold);
+                changes.compareEnd(
+                        subjectOf(dates),
+                        dates.end().filter(end -> canAnnounce.test(dates)),
+                        dates.baselineEnd(),
+                        previous,
+                        threshold);
             }
         });
         return changes;

@@ -4,6 +4,7 @@ import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
 import io.convoy.program.scheduling.service.ProgramSchedule;
 import io.convoy.program.scheduling.service.ScheduleService;
+import io.convoy.program.scheduling.service.ScheduleSnapshot;
 import io.convoy.reporting.notification.outbox.NotificationsConfig;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
@@ -46,10 +47,17 @@ public class ScheduleMonitor {
             concurrentExecution = ConcurrentExecution.SKIP)
     public void recordChanges() {
         if (listeners.isAnyListening()) {
-            ProgramSchedule schedule = schedules.current();
-            record("agreed", previous -> ScheduleChanges.ofAgreedDates(schedule, previous));
-            record("cutover", previous -> ScheduleChanges.ofCutovers(schedule, previous, config.cutoverLead()));
-            record("end", previous -> ScheduleChanges.ofEnds(schedule, previous, config.slipThreshold()));
+            ScheduleSnapshot snapshot = schedules.currentSnapshot();
+            ProgramSchedule schedule = snapshot.schedule();
+            record("agreed", previous -> ScheduleChanges.ofAgreedDates(schedule, snapshot::canAnnounce, previous));
+            record(
+                    "cutover",
+                    previous -> ScheduleChanges.ofCutovers(
+                            schedule, snapshot::canAnnounce, previous, config.cutoverLead()));
+            record(
+                    "end",
+                    previous ->
+                            ScheduleChanges.ofEnds(schedule, snapshot::canAnnounce, previous, config.slipThreshold()));
         }
     }
 

@@ -79,6 +79,13 @@ public class CallerApplications {
         return new ApplicationList(list.version(), ApplicationsWriter.toYaml(visible), visible);
     }
 
+    /** Returns the applications for which the caller has a role. */
+    public List<Application> listOwn() {
+        return store.loadLatest().applications().stream()
+                .filter(application -> isGrantedFor(Permission.APPLICATION_READ, application.name()))
+                .toList();
+    }
+
     private boolean canSeeAll(List<ClusterName> clusters) {
         return !clusters.isEmpty()
                 && clusters.stream()

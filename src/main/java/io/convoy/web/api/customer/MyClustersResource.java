@@ -26,7 +26,7 @@ class MyClustersResource {
     }
 
     @GET
-    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.APPLICATION_READ, anywhere = true)
     @Operation(summary = "List the caller's clusters with their migration dates and tasks, worded for customers")
     public Page<CustomerCluster> listMyClusters(
             @QueryParam("tenant") @Nullable String tenant,

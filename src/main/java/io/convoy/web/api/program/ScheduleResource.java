@@ -4,12 +4,15 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Refusal;
 import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Quoted;
+import io.convoy.program.assessment.Readiness;
 import io.convoy.program.rules.windows.AgreedCutover;
 import io.convoy.program.scheduling.service.BaselineService;
 import io.convoy.program.scheduling.service.BurnUp;
 import io.convoy.program.scheduling.service.ProgramSchedule;
 import io.convoy.program.scheduling.service.ProgramService;
 import io.convoy.program.scheduling.service.ScheduleService;
+import io.convoy.web.api.http.BooleanQueryParameter;
 import io.convoy.web.api.http.CallerIdentity;
 import io.convoy.web.api.http.RequiresPermission;
 import io.smallrye.common.annotation.Blocking;
@@ -18,6 +21,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -155,15 +159,27 @@ class ScheduleResource {
         programs.removeCutover(cluster, caller.actor());
     }
 
+    @GET
+    @Path("/commitments/{wave}/readiness")
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
+    @Operation(summary = "Count the ready, blocked and approved clusters of a wave, before its dates are committed")
+    public Readiness getReadiness(@PathParam("wave") String wave) {
+        if (schedules.load().findWave(wave).isEmpty()) {
+            throw Refusal.notFound("There is no wave " + Quoted.of(wave) + ": convoy schedule lists them");
+        }
+        return schedules.loadReadiness(Optional.of(wave));
+    }
+
     @PUT
     @Path("/commitments/{wave}")
     @RequiresPermission(Permission.PROGRAM_WRITE)
     @Operation(
             summary = "Commit the scheduled dates of a wave. None of its clusters starts or cuts over earlier",
             description =
-                    "Repeating this adds new clusters, and replaces the committed dates that can no longer be met.")
-    public ProgramSchedule commitWave(@PathParam("wave") String wave) {
-        programs.commitWave(fleetSchedules.currentSnapshot(), wave, caller.actor());
+                    "Repeating this adds new clusters, and replaces the committed dates that can no longer be met. With `p80=true`, each cutover gets a day that it meets in 80 % of the simulations.")
+    public ProgramSchedule commitWave(@PathParam("wave") String wave, @QueryParam("p80") @Nullable String p80) {
+        programs.commitWave(
+                fleetSchedules.currentSnapshot(), wave, BooleanQueryParameter.parse("p80", p80), caller.actor());
         return schedules.load();
     }
 

@@ -46,7 +46,9 @@ class AnswerFormResource {
         Integer number = question != null && question.matches("\\d{1,9}") ? Integer.valueOf(question) : null;
         applications.answer(run, application, new AnswerRequest(answer, number, PageSupport.requireReason(reason)));
         return pages.redirectWithMessage(
-                "run".equals(from) ? "/ui/runs/" + run : Section.APPLICATIONS.path(),
+                "run".equals(from)
+                        ? "/ui/runs/" + run
+                        : ("own".equals(from) ? Section.MY_CLUSTERS : Section.APPLICATIONS).path(),
                 "The answer for " + application + " was recorded");
     }
 }

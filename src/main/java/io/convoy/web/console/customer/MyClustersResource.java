@@ -3,8 +3,10 @@ package io.convoy.web.console.customer;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.scheduling.lifecycle.MigrationState;
 import io.convoy.reporting.customer.CustomerCluster;
+import io.convoy.web.api.applications.CallerApplications;
 import io.convoy.web.api.customer.VisibleCustomerClusters;
 import io.convoy.web.api.http.RequiresPermission;
+import io.convoy.web.console.applications.BoardRow;
 import io.convoy.web.console.page.PageSupport;
 import io.convoy.web.console.page.PageView;
 import io.convoy.web.console.page.Section;
@@ -24,7 +26,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the page that shows customers their clusters, their dates and what they must do. */
+/** Serves the page that shows the owners of clusters and of applications their clusters, their dates and what they must do. */
 @Path(MyClustersResource.PATH)
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -34,8 +36,10 @@ class MyClustersResource {
 
     private final PageSupport pages;
     private final VisibleCustomerClusters clusters;
+    private final CallerApplications applications;
 
-    MyClustersResource(PageSupport pages, VisibleCustomerClusters clusters) {
+    MyClustersResource(PageSupport pages, VisibleCustomerClusters clusters, CallerApplications applications) {
+        this.applications = applications;
         this.pages = pages;
         this.clusters = clusters;
     }
@@ -64,11 +68,13 @@ class MyClustersResource {
             long moved,
             Optional<CustomerCluster> next,
             Optional<Instant> end,
-            List<TaskGroup> groups)
+            List<TaskGroup> groups,
+            List<BoardRow> board,
+            List<CustomerCluster> withSettings)
             implements TemplateInstance {}
 
     @GET
-    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.APPLICATION_READ, anywhere = true)
     @Operation(hidden = true)
     public TemplateInstance showMyClusters(
             @QueryParam("tenant") @Nullable String tenant, @QueryParam("cluster") @Nullable String name) {
@@ -84,12 +90,22 @@ class MyClustersResource {
                         .filter(cluster -> cluster.migrationState() == MigrationState.MOVED)
                         .count(),
                 visible.stream()
-                        .filter(cluster -> cluster.cutover().isPresent())
+                        .filter(cluster -> cluster.cutover().isPresent() && !cluster.tentative())
                         .min(Comparator.comparing(cluster -> cluster.cutover().orElseThrow())),
                 visible.stream()
                         .flatMap(cluster -> cluster.end().stream())
                         .max(Instant::compareTo)
                         .filter(last -> isEndKnown),
-                TaskGroup.listAll(visible));
+                TaskGroup.listAll(visible),
+                BoardRow.listOf(
+                        applications.listActiveRows().stream()
+                                .filter(row -> visible.stream()
+                                        .anyMatch(cluster ->
+                                                cluster.cluster().value().equals(row.cluster())))
+                                .toList(),
+                        applications),
+                visible.stream()
+                        .filter(cluster -> !cluster.settings().isEmpty())
+                        .toList());
     }
 }

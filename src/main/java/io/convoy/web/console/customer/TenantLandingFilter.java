@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Redirects a customer from the console's home page to the "Your clusters" page. A customer is a caller whose read
- * permission is limited to the clusters of particular tenants.
+ * permission is limited to the clusters of particular tenants, or to applications.
  */
 class TenantLandingFilter {
 
@@ -26,14 +26,14 @@ class TenantLandingFilter {
      * Returns the redirect, or null to let the request through. A request with any query parameter, such as
      * {@code ?view=operator}, is never redirected.
      */
-    @ServerRequestFilter(priority = Priorities.AUTHORIZATION + 10)
+    @ServerRequestFilter(priority = Priorities.AUTHORIZATION - 10)
     @Nullable
     Response redirectTenant(ContainerRequestContext request) {
         UriInfo uri = request.getUriInfo();
         if (!uri.getPath().equals("/ui") || !uri.getQueryParameters().isEmpty()) {
             return null;
         }
-        return Section.MY_CLUSTERS.isOfferedTo(caller.grants())
+        return caller.isAuthenticated() && Section.MY_CLUSTERS.isOfferedTo(caller.grants())
                 ? Response.seeOther(URI.create(MyClustersResource.PATH)).build()
                 : null;
     }

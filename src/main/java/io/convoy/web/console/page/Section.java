@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A section in the console's navigation, with the permission that is needed to see it. */
 public enum Section {
-    MY_CLUSTERS("Your clusters", "/ui/my-clusters", "today", "y", Permission.FLEET_READ),
+    MY_CLUSTERS("Your clusters", "/ui/my-clusters", "today", "y", Permission.APPLICATION_READ),
     TODAY("Now", "/ui", "today", "n", Permission.FLEET_READ),
     FLEET("Fleet", "/ui/clusters", "fleet", "f", Permission.FLEET_READ),
     APPLICATIONS("Applications", "/ui/applications", "people", "i", Permission.APPLICATION_READ),
@@ -74,10 +74,13 @@ public enum Section {
     /** Returns whether the navigation offers this section. Customers have their own page in place of the overview. */
     public boolean isOfferedTo(Grants grants) {
         List<Scope> scopes = grants.findScopes(permission);
-        boolean isCustomer = scopes.stream().allMatch(scope -> scope.value().startsWith("tenant:"));
+        boolean isCustomer = scopes.stream()
+                .allMatch(scope ->
+                        scope.value().startsWith("tenant:") || scope.value().startsWith("application:"));
         return !scopes.isEmpty()
                 && switch (this) {
-                    case MY_CLUSTERS -> isCustomer;
+                    case MY_CLUSTERS -> isCustomer || !FLEET.isOfferedTo(grants);
+                    case APPLICATIONS -> FLEET.isOfferedTo(grants);
                     case TODAY -> !isCustomer;
                     case CONTROLS, PEOPLE, COSTS -> scopes.contains(Scope.EVERYTHING);
                     default -> true;

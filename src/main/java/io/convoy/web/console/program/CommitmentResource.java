@@ -35,11 +35,12 @@ class CommitmentResource {
     @POST
     @RequiresPermission(Permission.PROGRAM_WRITE)
     @Operation(hidden = true)
-    public Response changeCommitment(@PathParam("wave") String wave, @FormParam("withdraw") boolean withdraw) {
+    public Response changeCommitment(
+            @PathParam("wave") String wave, @FormParam("withdraw") boolean withdraw, @FormParam("p80") boolean p80) {
         if (withdraw) {
             programs.withdrawCommitment(schedules.current(), wave, caller.actor());
         } else {
-            programs.commitWave(schedules.currentSnapshot(), wave, caller.actor());
+            programs.commitWave(schedules.currentSnapshot(), wave, p80, caller.actor());
         }
         return pages.redirectWithMessage(
                 "/ui/waves/" + UrlForm.encodeComponent(wave),

@@ -4,6 +4,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.UrlForm;
 import io.convoy.identity.roles.Permission;
+import io.convoy.program.assessment.Readiness;
 import io.convoy.program.rules.windows.Span;
 import io.convoy.program.scheduling.service.ClusterDates;
 import io.convoy.program.scheduling.service.ProgramSchedule;
@@ -113,7 +114,12 @@ class WaveResource {
      */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record WavePage(
-            PageView page, WaveHeader wave, int index, List<WaveClusterRow> clusters, List<WaveActionButton> actions)
+            PageView page,
+            WaveHeader wave,
+            Readiness readiness,
+            int index,
+            List<WaveClusterRow> clusters,
+            List<WaveActionButton> actions)
             implements TemplateInstance {}
 
     /**
@@ -146,6 +152,7 @@ class WaveResource {
         return new WavePage(
                 page,
                 WaveHeader.of(wave, schedule),
+                schedules.loadReadiness(Optional.of(name)),
                 summary.findWaveIndex(name),
                 clusters,
                 WaveActionButton.listAvailable(wave));

@@ -1,6 +1,7 @@
 package io.convoy.web.console.today;
 
 import io.convoy.identity.roles.Permission;
+import io.convoy.program.assessment.Readiness;
 import io.convoy.program.scheduling.service.ProgramSchedule;
 import io.convoy.program.scheduling.timeline.TrendStore;
 import io.convoy.web.api.http.CallerPermissions;
@@ -64,8 +65,10 @@ class TodayResource {
     record TodayPage(
             PageView page,
             OverviewView view,
+            Readiness readiness,
             @Nullable Instant latest,
-            @Nullable ForecastShift drift) implements TemplateInstance {}
+            @Nullable ForecastShift drift)
+            implements TemplateInstance {}
 
     /**
      * Shows the start page. The {@code view} parameter only stops {@code TenantLandingFilter} from redirecting a
@@ -75,7 +78,7 @@ class TodayResource {
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
     public TemplateInstance showToday(@QueryParam("view") @Nullable String requestedView) {
-        PageView page = pages.createView(Section.TODAY, "Overview");
+        PageView page = pages.createView(Section.TODAY, Section.TODAY.title());
         ProgramSchedule schedule = schedules.load();
         OverviewView view = OverviewView.of(actionItems.loadOverview(schedule), schedule);
         // The forecast and its history cover the whole fleet, so only users who may see every cluster get them.
@@ -85,6 +88,7 @@ class TodayResource {
         return new TodayPage(
                 page,
                 view,
+                schedules.loadReadiness(Optional.empty()),
                 fleetEnd.flatMap(end -> timelines.forecastEnd().latest()).orElse(null),
                 fleetEnd.flatMap(end -> ForecastShift.of(end, trendStore.listEndSamples()))
                         .orElse(null));

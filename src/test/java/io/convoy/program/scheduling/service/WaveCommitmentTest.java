@@ -3,18 +3,24 @@ package io.convoy.program.scheduling.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.convoy.common.base.ClusterName;
 import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.windows.AgreedCutover;
+import io.convoy.program.simulation.forecast.MonteCarloForecast;
 import io.convoy.program.simulation.forecast.ProgramPatcher;
 import io.convoy.program.simulation.run.Program2023;
 import io.convoy.program.simulation.run.RandomnessModel;
 import io.convoy.program.simulation.run.Scenario;
 import io.convoy.program.simulation.run.SimulationResult;
 import io.convoy.program.simulation.run.Simulator;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class WaveCommitmentTest {
@@ -81,6 +87,32 @@ class WaveCommitmentTest {
                                     .orElseThrow()
                                     .truncatedTo(ChronoUnit.MINUTES)));
         }
+    }
+
+    @Test
+    void p80DatesAreMetAlthoughWaitingClustersDelayEachOther() {
+        Function<Program, Scenario> toScenario = program -> Program2023.scenario(program, RandomnessModel.DEFAULT);
+        Scenario scenario = toScenario.apply(Program2023.program());
+        WaveCommitment wave = WaveCommitment.of(ProgramScheduleTest.scheduleOf(scenario, List.of()), "streams-large");
+
+        Scenario p80 = toScenario.apply(wave.applyP80To(scenario, toScenario.andThen(Scenario::roster)));
+
+        assertThat(listLateAtP80(toScenario.apply(wave.applyTo(Program2023.program()))))
+                .isNotEmpty();
+        assertThat(listLateAtP80(p80)).isEmpty();
+        assertThat(ProgramScheduleTest.scheduleOf(p80, List.of()).listMissedCutovers())
+                .isEmpty();
+    }
+
+    private static List<ClusterName> listLateAtP80(Scenario scenario) {
+        Map<ClusterName, Instant> dayEnds = scenario.roster().program().cutovers().stream()
+                .collect(Collectors.toMap(
+                        AgreedCutover::cluster,
+                        cutover -> cutover.resolve(Duration.ZERO).cutover().to()));
+        return MonteCarloForecast.forecastCutovers(scenario, dayEnds.keySet(), 100).entrySet().stream()
+                .filter(times -> times.getValue().p80().isAfter(dayEnds.get(times.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static Program commitSecondWave(Program program) {

@@ -186,7 +186,7 @@ class NotificationDeliveryTest {
 
         deliverUntil(() -> !MAIL.listMails(owner).isEmpty());
 
-        assertThat(MAIL.listMails(owner).get(0).body()).contains("stop clients", CONSOLE_URL + "/ui/applications");
+        assertThat(MAIL.listMails(owner).get(0).body()).contains("stop clients", CONSOLE_URL + "/ui/my-clusters");
         assertThat(MAIL.listMails(address)).isEmpty();
     }
 

@@ -46,6 +46,7 @@ class NoticeRouterTest {
                 new SchedulingSubject(new ClusterName(name), traits, 3, 0, Duration.ZERO),
                 Optional.of("with-rival"),
                 List.of(addresses),
+                List.of(),
                 false);
     }
 
@@ -124,7 +125,8 @@ class NoticeRouterTest {
     @EnumSource(NoticeKind.class)
     void everyNoticeAboutARehearsedClusterIsMarked(NoticeKind kind) {
         ClusterContact real = contact("orders", "acme", "db@acme.example");
-        ClusterContact rehearsed = new ClusterContact(real.subject(), real.wave(), real.ownerAddresses(), true);
+        ClusterContact rehearsed =
+                new ClusterContact(real.subject(), real.wave(), real.ownerAddresses(), List.of(), true);
         Route route = emailRoute(null, "owner", "ops@example.com");
 
         assertThat(new NoticeRouter(Map.of("orders", rehearsed), Optional.empty(), People.NONE, false)

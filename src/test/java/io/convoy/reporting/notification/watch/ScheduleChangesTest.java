@@ -20,6 +20,7 @@ class ScheduleChangesTest {
     private static final Duration THREE_DAYS = Duration.ofDays(3);
 
     private Map<String, Instant> announced = Map.of();
+    private boolean canAnnounce = true;
     private Optional<AgreedDate> agreed = Optional.empty();
 
     private static Instant day(int number) {
@@ -59,11 +60,13 @@ class ScheduleChangesTest {
     }
 
     private List<ScheduleChanges.Event> checkCutover(int today, Phase phase, int cutover) {
-        return remember(ScheduleChanges.ofCutovers(schedule(today, phase, cutover, 50, -1), announced, THREE_DAYS));
+        return remember(ScheduleChanges.ofCutovers(
+                schedule(today, phase, cutover, 50, -1), dates -> canAnnounce, announced, THREE_DAYS));
     }
 
     private List<ScheduleChanges.Event> checkEnd(int end, int baselineEnd) {
-        return remember(ScheduleChanges.ofEnds(schedule(0, Phase.MOVING, -1, end, baselineEnd), announced, THREE_DAYS));
+        return remember(ScheduleChanges.ofEnds(
+                schedule(0, Phase.MOVING, -1, end, baselineEnd), dates -> canAnnounce, announced, THREE_DAYS));
     }
 
     private List<ScheduleChanges.Event> remember(ScheduleChanges changes) {
@@ -83,6 +86,19 @@ class ScheduleChangesTest {
         assertThat(checkCutover(9, Phase.MOVING, 11)).hasSize(1);
         assertThat(checkCutover(10, Phase.ROLLED_BACK, -1)).isEmpty();
         assertThat(checkCutover(10, Phase.NOT_STARTED, 11)).hasSize(1);
+    }
+
+    @Test
+    void aClustersDatesAreAnnouncedOnlyOnceTheyCanHappen() {
+        canAnnounce = false;
+        assertThat(checkEnd(30, 20)).extracting(ScheduleChanges.Event::subject).containsExactly("program");
+        announced = Map.of();
+        assertThat(checkCutover(9, Phase.NOT_STARTED, 10)).isEmpty();
+        assertThat(checkAgreed(10, 10)).isEmpty();
+        assertThat(checkAgreed(-1, 10)).as("the withdrawal of an unknown date").isEmpty();
+
+        canAnnounce = true;
+        assertThat(checkAgreed(10, 10)).containsExactly("committed");
     }
 
     @Test
@@ -125,7 +141,7 @@ class ScheduleChangesTest {
     void theDelayOfAnAgreedCutoverIsNotAnnouncedAgainAsASlip() {
         checkAgreed(10, 15);
 
-        assertThat(ScheduleChanges.ofEnds(schedule(0, Phase.MOVING, 15, 25, 20), Map.of(), THREE_DAYS)
+        assertThat(ScheduleChanges.ofEnds(schedule(0, Phase.MOVING, 15, 25, 20), dates -> true, Map.of(), THREE_DAYS)
                         .events())
                 .extracting(ScheduleChanges.Event::subject)
                 .containsExactly("program");
@@ -135,7 +151,8 @@ class ScheduleChangesTest {
         agreed = findDay(agreedDay)
                 .map(from ->
                         new AgreedDate(day(1), from, day(agreedDay + 1), AgreedDate.Status.ON_TIME, Optional.empty()));
-        return remember(ScheduleChanges.ofAgreedDates(schedule(0, Phase.NOT_STARTED, cutover, 50, -1), announced))
+        return remember(ScheduleChanges.ofAgreedDates(
+                        schedule(0, Phase.NOT_STARTED, cutover, 50, -1), dates -> canAnnounce, announced))
                 .stream()
                 .map(event -> event.details().getOrDefault("change", ""))
                 .toList();
