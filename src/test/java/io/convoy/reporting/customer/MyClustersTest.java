@@ -163,6 +163,10 @@ class MyClustersTest {
                 .put("/api/v1/notification-routes/" + tenant)
                 .then()
                 .statusCode(200);
+        putProgram(", notBefore: " + LocalDate.now(ZoneOffset.UTC).plusDays(1) + "T06:00:00Z");
+        scheduleMonitor.recordChanges();
+        assertThat(listActions()).as("before the wave is started").isEmpty();
+        given().post("/api/v1/waves/with-" + rival + "/start").then().statusCode(200);
         scheduleMonitor.recordChanges();
         scheduleMonitor.recordChanges();
         assertThat(listActions()).containsExactly("cutover.upcoming");

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * The progress of a long-running step.
@@ -16,7 +15,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param gateClosure present while the step is a client gate that is closed
  * @param advancedAt when the work last advanced, if the handler measures that; otherwise every change counts as an advance
  */
-@Schema(name = "Progress1")
 public record Progress(
         String detail,
         OptionalDouble fraction,

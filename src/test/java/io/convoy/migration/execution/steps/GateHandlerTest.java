@@ -3,6 +3,7 @@ package io.convoy.migration.execution.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.convoy.common.base.Refusal;
 import io.convoy.common.base.StepId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.Outcome;
@@ -36,7 +37,7 @@ class GateHandlerTest {
         assertThat(poll("057-confirm-new-brokers", "gate:confirm-new-brokers")).isInstanceOf(Outcome.Done.class);
         assertThat(poll("057-confirm-new-brokers", "client:batch")).isInstanceOf(Outcome.Blocked.class);
         assertThat(poll("090-cutover", "gate:confirm-new-brokers")).isInstanceOf(Outcome.Blocked.class);
-        assertThatThrownBy(() -> poll("090-cutover", "gate:cutover")).hasMessageContaining("cannot be waived");
+        assertThatThrownBy(() -> poll("090-cutover", "gate:cutover")).isInstanceOf(Refusal.class);
     }
 
     private static Outcome poll(String step, String waiver) throws IOException {

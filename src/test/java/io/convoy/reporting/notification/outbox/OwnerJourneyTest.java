@@ -70,7 +70,7 @@ class OwnerJourneyTest {
         target:
           strategy: cassandra-add-datacenter
           datacenters:
-            - {name: new, replaces: old, provider: lab, region: %1$s, racks: [{name: r1, nodes: [127.61.2.1]}]}
+            - {name: new, replaces: old, provider: lab, region: %1$s, nodes: [{name: n1, rack: r1, address: 127.61.2.1}]}
     """.formatted(name))
                 .post(API + "/inventory/imports")
                 .then()
