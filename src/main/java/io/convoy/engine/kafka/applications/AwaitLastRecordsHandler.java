@@ -32,7 +32,19 @@ class AwaitLastRecordsHandler implements StepHandler<AwaitLastRecords, AwaitLast
     static final Duration EXPECTED_DELAY = Duration.ofMinutes(1);
 
     /** The end offset of each partition at the step's first poll. */
-    record FirstEnds(Map<String, Long> ends) {}
+    record FirstEnds(Map<String, Long> ends) {
+        static FirstEnds of(Map<PartitionId, LogSpan> logs) {
+            return new FirstEnds(logs.entrySet().stream()
+                    .collect(Collectors.toMap(log -> log.getKey().toString(), log -> log.getValue()
+                            .end())));
+        }
+
+        Map<PartitionId, LogSpan> limit(Map<PartitionId, LogSpan> logs) {
+            Map<PartitionId, LogSpan> limited = new HashMap<>(logs);
+            limited.replaceAll((partition, log) -> log.limitTo(ends.getOrDefault(partition.toString(), 0L)));
+            return limited;
+        }
+    }
 
     private final Function<StepContext, ClusterPair> clusterFactory;
 
@@ -61,6 +73,11 @@ class AwaitLastRecordsHandler implements StepHandler<AwaitLastRecords, AwaitLast
             return Outcome.done(
                     records.describeArrival(topics).orElse("No topic that is not waived had to stop growing"));
         }
+        return waitFor(outstanding, step, clusters, context);
+    }
+
+    static Outcome waitFor(
+            List<StepObjection> outstanding, AwaitLastRecords step, ClusterPair clusters, StepContext context) {
         String summary = "Waiting for the last records: " + LastRecords.describe(outstanding)
                 + (step.mirrored()
                         ? clusters.keepMirrorRunning()
@@ -75,13 +92,8 @@ class AwaitLastRecordsHandler implements StepHandler<AwaitLastRecords, AwaitLast
 
     private static Map<PartitionId, LogSpan> limitToFirstEnds(
             Map<PartitionId, LogSpan> logs, StepMemory<FirstEnds> memory) {
-        FirstEnds first = memory.get()
-                .orElseGet(() -> new FirstEnds(logs.entrySet().stream()
-                        .collect(Collectors.toMap(log -> log.getKey().toString(), log -> log.getValue()
-                                .end()))));
+        FirstEnds first = memory.get().orElseGet(() -> FirstEnds.of(logs));
         memory.set(first);
-        Map<PartitionId, LogSpan> limited = new HashMap<>(logs);
-        limited.replaceAll((partition, log) -> log.limitTo(first.ends().getOrDefault(partition.toString(), 0L)));
-        return limited;
+        return first.limit(logs);
     }
 }
