@@ -176,7 +176,7 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         return new ForkAction.AwaitLeader(selectServers(member -> member.hasState(ForkState.LOOKS)));
     }
 
-    private ForkServer anchor() {
+    ForkServer anchor() {
         return members.get(0);
     }
 

@@ -119,15 +119,10 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                 nextAction instanceof ForkAction.AwaitLeader
                         ? progress.electingSince().or(() -> Optional.of(context.now()))
                         : Optional.empty()));
-        // Once the anchor has stopped, waiting would leave the brokers without ZooKeeper.
-        if (provisioner.probesOnlyPorts() && fork.isAnchorObserving()) {
-            StoppedServerCheck stops = new StoppedServerCheck(ports, context);
-            Optional<Outcome> doubt = stops.check(fork.listStoppedObservers());
-            if (nextAction instanceof ForkAction.Stop stop) {
-                stops.recordStopRequest(stop.server());
-            } else if (doubt.isPresent()) {
-                return doubt.get();
-            }
+        Optional<Outcome> doubt =
+                provisioner.probesOnlyPorts() ? checkStops(fork, nextAction, context) : Optional.empty();
+        if (doubt.isPresent()) {
+            return doubt.get();
         }
         try {
             return executeAction(nextAction, step, context, provisioner, memory);
@@ -135,6 +130,27 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
             // Brokers can be unresponsive until the new ZooKeeper ensemble has a leader, so wait instead of failing.
             return Outcome.waiting(String.valueOf(e.getMessage()), POLL_INTERVAL);
         }
+    }
+
+    /**
+     * Once the anchor has stopped on request, waiting would leave the brokers without ZooKeeper. Without a request, it may only be cut off
+     * from Convoy, and still serve them.
+     */
+    private Optional<Outcome> checkStops(EnsembleFork fork, ForkAction nextAction, StepContext context) {
+        StoppedServerCheck stops = new StoppedServerCheck(ports, context);
+        PlannedServer anchor = fork.anchor().server();
+        boolean hasAnchorVanished = fork.listStoppedObservers().contains(anchor) && !stops.isStopRequested(anchor);
+        Optional<Outcome> doubt = fork.isAnchorObserving() || hasAnchorVanished
+                ? stops.check(fork.listStoppedObservers())
+                : Optional.empty();
+        if (nextAction instanceof ForkAction.Stop stop) {
+            stops.recordStopRequest(stop.server());
+            return Optional.empty();
+        }
+        if (nextAction instanceof ForkAction.StopAnchor && doubt.isEmpty()) {
+            stops.recordStopRequest(anchor);
+        }
+        return nextAction instanceof ForkAction.Refuse && hasAnchorVanished ? Optional.empty() : doubt;
     }
 
     private Outcome executeAction(

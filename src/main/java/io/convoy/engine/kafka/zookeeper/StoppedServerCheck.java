@@ -35,6 +35,10 @@ record StoppedServerCheck(PortProbe ports, StepContext context) {
         context.notes().put(keyOf(server), new ExpectedStop(Instant.EPOCH));
     }
 
+    boolean isStopRequested(PlannedServer server) {
+        return context.notes().find(keyOf(server)).equals(Optional.of(new ExpectedStop(Instant.EPOCH)));
+    }
+
     /** Returns the outcome with which the fork waits, unless all these servers are known to be stopped. */
     Optional<Outcome> check(List<PlannedServer> servers) {
         List<StepObjection> silent = new ArrayList<>();
