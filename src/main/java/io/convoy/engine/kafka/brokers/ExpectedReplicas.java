@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.model.Replicas;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
+import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.KafkaStep.CheckPartitions;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import java.util.HashSet;
@@ -32,15 +33,24 @@ final class ExpectedReplicas {
 
     public ExpectedReplicas(Position position) {
         allowsAnyPlacement = Stream.of(
-                        position.currentSteps(CheckPartitions.class),
-                        position.currentSteps(MovePartitions.class),
-                        position.currentSteps(RetireNodes.class))
-                .flatMap(steps -> steps)
-                .findAny()
-                .isPresent();
+                                position.currentSteps(CheckPartitions.class),
+                                position.currentSteps(MovePartitions.class),
+                                position.currentSteps(RetireNodes.class))
+                        .flatMap(steps -> steps)
+                        .findAny()
+                        .isPresent()
+                || isMoveInterrupted(position);
         Stream<MovePartitions> moveSteps = Stream.concat(
                 position.completedSteps(MovePartitions.class), position.undoneSteps(MovePartitions.class));
         moveSteps.flatMap(step -> step.source().stream()).forEach(broker -> drainedBrokers.add(new BrokerId(broker)));
+    }
+
+    /** An amendment puts the check of an added broker before the move, whose reassignments continue meanwhile. */
+    private static boolean isMoveInterrupted(Position position) {
+        return position.currentSteps(KafkaStep.JoinBrokers.class).findAny().isPresent()
+                && position.completedSteps(KafkaStep.JoinBrokers.class)
+                        .findAny()
+                        .isPresent();
     }
 
     public List<Difference> findDifferences(List<PartitionState> partitions) {

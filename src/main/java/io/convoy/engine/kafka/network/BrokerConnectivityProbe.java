@@ -139,6 +139,27 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                         ""));
     }
 
+    /** Every machine has a live broker when one was replaced under another id, but its replicas are still missing. */
+    private static List<NetworkFault> findReplacedBrokers(KafkaView view, List<Host> hosts) {
+        List<String> missing = view.partitions().stream()
+                .flatMap(partition -> partition.replicas().existing().stream())
+                .distinct()
+                .sorted()
+                .filter(broker -> view.findBroker(broker.value()).isEmpty())
+                .map(broker -> "broker " + broker)
+                .toList();
+        return missing.isEmpty()
+                        || hosts.stream().anyMatch(host -> view.findBrokerAt(host.address())
+                                .isEmpty())
+                ? List.of()
+                : List.of(new NetworkFault(
+                        NetworkFault.Kind.NODE_DOWN,
+                        "Partitions have replicas on brokers that are down: "
+                                + Texts.abbreviateList(missing, MAX_LISTED),
+                        "Start these brokers. If they have been replaced, approve the run's amendment or reassign their replicas",
+                        ""));
+    }
+
     private Connectivity observeCluster(
             Supplier<TopicAndGroupAdmin> connection, List<Host> hosts, JoinNetworks network) {
         if (hosts.isEmpty()) {
@@ -163,7 +184,11 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
         }
         Optional<List<KafkaView.LiveBroker>> registered = view.map(KafkaView::brokers)
                 .or(() -> tryRead(() -> admin.readLiveBrokers().brokers()));
-        List<NetworkFault> symptoms = registered.isPresent() ? findMissingLeaders(view, admin) : List.of();
+        List<NetworkFault> symptoms = registered.isPresent()
+                ? concat(
+                        findMissingLeaders(view, admin),
+                        view.map(state -> findReplacedBrokers(state, hosts)).orElse(List.of()))
+                : List.of();
         // Without a controller, a broker keeps listing dead brokers.
         boolean isStale = registered.isPresent() && !controllerCheck.join();
         List<Server> servers = new ArrayList<>();
