@@ -39,13 +39,14 @@ public interface ClientSampler {
             @Override
             public ClientSample sampleClients(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers) {
                 GroupMemberReader memberReader = connections.getCluster(cluster).withAdmin(GroupMemberReader::new);
+                Optional<String> canary = cluster.target().flatMap(target -> target.canaryTopic());
                 return new ClientSample(
                         memberReader.listMembers(),
                         withProducers
                                 ? Optional.of(connections
                                         .getCluster(cluster)
                                         .withAdmin(ProducerReader::new)
-                                        .sampleProducers())
+                                        .sampleProducers(topic -> !canary.equals(Optional.of(topic))))
                                 : Optional.empty(),
                         new RetiringBrokerUsage(cluster, memberReader, metricsReader).sampleRequests(oldBrokers));
             }

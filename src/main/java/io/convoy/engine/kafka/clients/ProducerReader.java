@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -40,14 +41,32 @@ public final class ProducerReader {
         this.awaiter = awaiter;
     }
 
+    /**
+     * Returns a number that grows with a partition's records from producers without idempotence, and with its transaction markers.
+     * It wavers with the writes in flight, and jumps when the leader forgets a producer.
+     */
+    public static long countAnonymousRecords(long endOffset, List<ProducerState> producers) {
+        return endOffset
+                - producers.stream()
+                        .mapToLong(producer -> producer.lastSequence() + 1L)
+                        .sum();
+    }
+
     public ProducerSample sampleProducers() {
+        return sampleProducers(topic -> false);
+    }
+
+    /** Also counts the records of the chosen topics, except in partitions with transactions. */
+    public ProducerSample sampleProducers(Predicate<String> isCounted) {
+        Map<String, ProducerSample.TopicRecords> topics = new TreeMap<>();
         Map<Long, Map<TopicPartition, ProducerState>> states = new TreeMap<>();
         try {
             for (List<TopicPartition> batch : listPartitionBatches()) {
-                describeProducers(batch)
-                        .forEach((partition, producers) -> producers.forEach(
-                                state -> states.computeIfAbsent(state.producerId(), id -> new HashMap<>())
-                                        .put(partition, state)));
+                Map<TopicPartition, List<ProducerState>> described = describeProducers(batch);
+                countRecords(described, isCounted, topics);
+                described.forEach((partition, producers) ->
+                        producers.forEach(state -> states.computeIfAbsent(state.producerId(), id -> new HashMap<>())
+                                .put(partition, state)));
             }
         } catch (UnreachableKafkaException e) {
             return new ProducerSample(
@@ -60,7 +79,37 @@ public final class ProducerReader {
                         producer.getValue(),
                         Optional.ofNullable(transactionalIds.get(producer.getKey()))))
                 .toList();
-        return new ProducerSample(traces, Optional.empty());
+        return new ProducerSample(traces, Optional.empty(), topics);
+    }
+
+    private void countRecords(
+            Map<TopicPartition, List<ProducerState>> producers,
+            Predicate<String> isCounted,
+            Map<String, ProducerSample.TopicRecords> topics) {
+        Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+        producers.forEach((partition, states) -> {
+            if (isCounted.test(partition.topic()) && states.stream().noneMatch(ProducerReader::isTransactional)) {
+                request.put(partition, OffsetSpec.latest());
+            }
+        });
+        if (!request.isEmpty()) {
+            new ExistingTopics(admin, awaiter)
+                    .awaitPartitions(
+                            List.copyOf(request.keySet()),
+                            admin.listOffsets(request)::partitionResult,
+                            "asking for offsets")
+                    .forEach((partition, end) -> topics.merge(
+                            partition.topic(),
+                            new ProducerSample.TopicRecords(
+                                    end.offset(),
+                                    countAnonymousRecords(end.offset(), producers.getOrDefault(partition, List.of()))),
+                            ProducerSample.TopicRecords::plus));
+        }
+    }
+
+    private static boolean isTransactional(ProducerState state) {
+        return state.coordinatorEpoch().isPresent()
+                || state.currentTransactionStartOffset().isPresent();
     }
 
     /**
@@ -163,10 +212,8 @@ public final class ProducerReader {
      * assigns a new id, while some errors raise the epoch without a restart.
      */
     static ProducerTrace toTrace(long id, Map<TopicPartition, ProducerState> states, Optional<String> transactionalId) {
-        boolean isTransactional = transactionalId.isPresent()
-                || states.values().stream()
-                        .anyMatch(state -> state.coordinatorEpoch().isPresent()
-                                || state.currentTransactionStartOffset().isPresent());
+        boolean isTransactional =
+                transactionalId.isPresent() || states.values().stream().anyMatch(ProducerReader::isTransactional);
         int epoch = states.values().stream()
                 .mapToInt(ProducerState::producerEpoch)
                 .max()

@@ -36,6 +36,18 @@ final class ClientMeasurements {
                 List.of());
     }
 
+    static Measurement ofRestarts(ClientWatch watch) {
+        return new Measurement(
+                "Restarts of the clients at the cutover",
+                watch.times().polled(),
+                "Group members, producer ids, end offsets and the old brokers' request counters (JMX), compared with the first poll of the cutover.",
+                List.of("client", "status"),
+                ClientList.of(watch).statuses().entrySet().stream()
+                        .map(client -> List.of(client.getKey(), client.getValue().label))
+                        .toList(),
+                List.of("Clients that were idle or switched off, and consumers without a group."));
+    }
+
     static Measurement ofRetirement(ClientWatch watch, Set<String> waivedClients) {
         return of(
                 "Clients of the old brokers before they stopped",

@@ -110,13 +110,19 @@ record ClientWatch(
      *
      * @param waivedClients the clients that an operator has exempted; seeing one of them does not reset the time for
      *     which the old brokers count as unused
+     * @param producerPause the time for which a silent producer still counts as running
      */
-    ClientWatch update(ClientSample sample, RequestLog.ReplicaHistory history, Set<String> waivedClients, Instant now) {
+    ClientWatch update(
+            ClientSample sample,
+            RequestLog.ReplicaHistory history,
+            Set<String> waivedClients,
+            Duration producerPause,
+            Instant now) {
         ClientWatch updated = new ClientWatch(
                 new WatchTimes(times.begun(), now, now),
                 members.update(sample.members(), times.polled()),
                 sample.producers()
-                        .map(producerSample -> producers.update(producerSample, now))
+                        .map(producerSample -> producers.update(producerSample, producerPause, now))
                         .orElse(producers),
                 untraceableTopics,
                 requests.update(sample.requests(), history, now),
@@ -175,12 +181,14 @@ record ClientWatch(
                         Kind.REJOINED,
                         member.describe() + " has restarted, or has only rejoined its group",
                         member.toObservedClient())));
-        untraceableTopics.forEach(topic -> observations.add(new ClientObservation(
-                ClientNames.ofTopic(topic),
-                Kind.UNTRACEABLE,
-                "producers without idempotence write to " + topic
-                        + ", and Convoy cannot see whether they have restarted",
-                NonIdempotentWrites.toObservedClient(topic))));
+        Stream.concat(untraceableTopics.stream(), producers.anonymous().stream().flatMap(AnonymousTopics::findTopics))
+                .distinct()
+                .forEach(topic -> observations.add(new ClientObservation(
+                        ClientNames.ofTopic(topic),
+                        Kind.UNTRACEABLE,
+                        "producers without idempotence write to " + topic
+                                + ", and Convoy cannot see whether they have restarted",
+                        NonIdempotentWrites.toObservedClient(topic))));
         observations.sort(Comparator.comparing(ClientObservation::kind)
                 .thenComparing(ClientObservation::name)
                 .thenComparing(ClientObservation::description));

@@ -47,28 +47,36 @@ record CutoverStatus(
      * case that applies decides:
      *
      * <ol>
-     * <li>If clients still need a restart, it asks the operator to restart them.
+     * <li>If clients still need a restart, it asks the operator to restart them. A client that has merely left no trace is no objection yet.
      * <li>If the brokers' request metrics are readable, it waits until no client has been seen for the required time.
      * <li>Otherwise, it asks the operator to confirm the switch, because further observation cannot prove it.
      * </ol>
      */
     Outcome toWaitingOutcome(StepContext context, Duration checkAgainAfter) {
-        if (remaining.stream().anyMatch(observation -> observation.kind().isTransient())) {
+        List<ClientObservation> current = remaining.stream()
+                .filter(observation -> observation.kind().isTransient())
+                .toList();
+        String clientList = ClientList.of(watch).describe();
+        if (!current.isEmpty()) {
             String summary = "Clients that have not left " + step.datacenter() + ": "
-                    + ClientObservation.describeAll(remaining) + describeFailures()
+                    + ClientObservation.describeAll(current) + describeFailures()
                     + ". Restart them with the new bootstrap servers, waive them, or answer this step if all may stay"
                     + describeProducerSearch();
             return askOperator(
                     context,
                     OperatorRequest.ofAction("Restart the remaining clients", List.of()),
-                    summary,
+                    summary + clientList,
+                    remaining.stream()
+                            .filter(observation -> observation.kind().isTransient()
+                                    || observation.kind().isRequest())
+                            .toList(),
                     checkAgainAfter);
         }
         if (watch.requestFailures().isEmpty() && !isQuietTimeOver()) {
             return Outcome.waiting(
                     "No client was seen at " + step.datacenter() + " for "
                             + watch.quietDuration().toSeconds() + " of "
-                            + step.quiet().toSeconds() + " s" + describeRemainingClients(),
+                            + step.quiet().toSeconds() + " s" + describeRemainingClients() + clientList,
                     checkAgainAfter);
         }
         String summary = "No client is seen at " + step.datacenter() + " now" + describeRemainingClients()
@@ -78,7 +86,8 @@ record CutoverStatus(
                 context,
                 OperatorRequest.ofConfirmation(
                         "Check the clients", "Do all clients have the new bootstrap servers?", List.of()),
-                summary,
+                summary + clientList,
+                remaining,
                 checkAgainAfter);
     }
 
@@ -86,9 +95,14 @@ record CutoverStatus(
      * Builds an outcome that asks the operator to act. It also offers to exempt each client that still uses the old
      * brokers from the check.
      */
-    private Outcome askOperator(StepContext context, OperatorRequest task, String summary, Duration retryDelay) {
+    private Outcome askOperator(
+            StepContext context,
+            OperatorRequest task,
+            String summary,
+            List<ClientObservation> objected,
+            Duration retryDelay) {
         Optional<OperatorRequest> waiverRequest = StepObjections.raise(
-                        RunCode.CLIENTS_REMAIN, context, summary, ClientObservation.toObjections(remaining), retryDelay)
+                        RunCode.CLIENTS_REMAIN, context, summary, ClientObservation.toObjections(objected), retryDelay)
                 .map(outcome -> ((Outcome.NeedsOperator) outcome).request());
         OperatorRequest request = waiverRequest.map(task::withObjectionsOf).orElse(task);
         return new Outcome.NeedsOperator(RunCode.CLIENTS_REMAIN, Progress.unmeasured(summary), request, retryDelay);

@@ -39,7 +39,11 @@ import java.util.Set;
 public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
 
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(4);
-    private static final int PRODUCER_SAMPLES_PER_QUIET_TIME = 3;
+
+    /** A producer that has restarted is listed for up to twice this time. */
+    private static final Duration MAX_PRODUCER_INTERVAL = Duration.ofSeconds(20);
+
+    private static final int PRODUCER_PAUSES_PER_QUIET_TIME = 3;
     private static final int POLLS_PER_QUIET_TIME = 10;
 
     private final ClientSampler sampler;
@@ -81,6 +85,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
             return vanished.get();
         }
         context.notes().putMeasurement("clients/cutover", ClientMeasurements.ofCutover(watch, waivedClients));
+        context.notes().putMeasurement("clients/restarts", ClientMeasurements.ofRestarts(watch));
         if (context.confirmation().isEmpty()) {
             return status.toObservedCompletion(!waivedClients.isEmpty());
         }
@@ -103,7 +108,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
         ClientSample sample = sampler.sampleClients(context.cluster(), step.brokers(), withProducers);
         ReplicaPresence replicas = new ReplicaPresence(sampler, step.brokers(), context);
         return previousWatch
-                .map(watch -> watch.update(sample, replicas, waivedClients, context.now()))
+                .map(watch -> watch.update(sample, replicas, waivedClients, producerPause(step), context.now()))
                 .orElseGet(() -> ClientWatch.begin(
                         sample,
                         replicas,
@@ -113,8 +118,12 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
     }
 
     private static boolean isProducerSampleDue(LeaveClients step, ClientWatch watch, Instant now) {
-        Duration interval = step.quiet().dividedBy(PRODUCER_SAMPLES_PER_QUIET_TIME);
+        Duration interval = Collections.min(List.of(MAX_PRODUCER_INTERVAL, producerPause(step)));
         return !watch.producers().sampledAt().plus(interval).isAfter(now);
+    }
+
+    private static Duration producerPause(LeaveClients step) {
+        return step.quiet().dividedBy(PRODUCER_PAUSES_PER_QUIET_TIME);
     }
 
     static Duration pollInterval(LeaveClients step) {

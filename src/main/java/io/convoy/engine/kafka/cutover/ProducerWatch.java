@@ -2,12 +2,15 @@ package io.convoy.engine.kafka.cutover;
 
 import io.convoy.engine.kafka.clients.ProducerSample;
 import io.convoy.engine.kafka.clients.ProducerTrace;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -16,11 +19,15 @@ import java.util.stream.Stream;
  * that writes counts as running.
  *
  * @param known the producers by {@link ProducerTrace#identity}
- * @param writing the producers that wrote between the last two samples
+ * @param writing the producers that wrote between the last two samples, or recently and without a successor
  * @param failure the reason why the latest sample is empty
  */
 record ProducerWatch(
-        Instant sampledAt, Map<String, TrackedProducer> known, List<ProducerTrace> writing, Optional<String> failure) {
+        Instant sampledAt,
+        Map<String, TrackedProducer> known,
+        List<ProducerTrace> writing,
+        Optional<String> failure,
+        Optional<AnonymousTopics> anonymous) {
 
     /**
      * What is remembered about one producer between samples.
@@ -28,8 +35,10 @@ record ProducerWatch(
      * @param position the sum of its sequence numbers in the latest sample, which changes whenever it writes
      * @param appearance the interval in which the producer first wrote; empty if it was already present in the first
      *     sample
+     * @param wroteAt the latest sample that showed a write
      */
-    record TrackedProducer(long position, Optional<Appearance> appearance, Optional<Long> lastTimestamp) {
+    record TrackedProducer(
+            long position, Optional<Appearance> appearance, Optional<Long> lastTimestamp, Optional<Instant> wroteAt) {
 
         /** The sum also falls without a write, when a topic is deleted or a partition forgets the producer. */
         boolean hasWrittenUntil(ProducerTrace trace) {
@@ -48,29 +57,59 @@ record ProducerWatch(
         sample.traces()
                 .forEach(trace -> known.put(
                         trace.identity(),
-                        new TrackedProducer(trace.position(), Optional.empty(), trace.lastTimestamp())));
-        return new ProducerWatch(now, known, List.of(), sample.failure());
+                        new TrackedProducer(
+                                trace.position(), Optional.empty(), trace.lastTimestamp(), Optional.empty())));
+        return new ProducerWatch(
+                now, known, List.of(), sample.failure(), Optional.of(AnonymousTopics.NONE.update(sample, now)));
     }
 
-    ProducerWatch update(ProducerSample sample, Instant now) {
+    /** A silent producer counts as running for {@code pause}, unless another has begun to write to its topics, as after a restart. */
+    ProducerWatch update(ProducerSample sample, Duration pause, Instant now) {
         if (sample.failure().isPresent()) {
-            return new ProducerWatch(now, known, List.of(), sample.failure());
+            return new ProducerWatch(now, known, List.of(), sample.failure(), anonymous);
         }
         if (failure.isPresent() && known.isEmpty()) {
             return begin(sample, now);
         }
         Map<String, TrackedProducer> current = new HashMap<>();
-        List<ProducerTrace> activeProducers = new ArrayList<>();
+        Map<String, Instant> latestStarts = new HashMap<>();
         for (ProducerTrace trace : sample.traces()) {
             TrackedProducer previous = known.get(trace.identity());
             Optional<Appearance> appearance =
                     previous == null ? Optional.of(new Appearance(sampledAt, now)) : previous.appearance();
-            current.put(trace.identity(), new TrackedProducer(trace.position(), appearance, trace.lastTimestamp()));
-            if (previous == null || previous.hasWrittenUntil(trace)) {
-                activeProducers.add(trace);
-            }
+            Optional<Instant> wroteAt =
+                    previous == null || previous.hasWrittenUntil(trace) ? Optional.of(now) : previous.wroteAt();
+            current.put(
+                    trace.identity(),
+                    new TrackedProducer(trace.position(), appearance, trace.lastTimestamp(), wroteAt));
+            appearance.ifPresent(start -> trace.topics()
+                    .orElse(List.of())
+                    .forEach(topic -> latestStarts.merge(
+                            topic, start.before(), BinaryOperator.maxBy(Comparator.naturalOrder()))));
         }
-        return new ProducerWatch(now, current, activeProducers, Optional.empty());
+        List<ProducerTrace> running = sample.traces().stream()
+                .filter(trace -> Objects.requireNonNull(current.get(trace.identity()))
+                        .wroteAt()
+                        .filter(wroteAt -> wroteAt.equals(now)
+                                || (wroteAt.plus(pause).isAfter(now) && !hasSuccessor(trace, wroteAt, latestStarts)))
+                        .isPresent())
+                .toList();
+        return new ProducerWatch(
+                now,
+                current,
+                running,
+                Optional.empty(),
+                Optional.of(anonymous.orElse(AnonymousTopics.NONE).update(sample, now)));
+    }
+
+    private static boolean hasSuccessor(ProducerTrace trace, Instant wroteAt, Map<String, Instant> latestStarts) {
+        return trace.topics().orElse(List.of()).stream()
+                .anyMatch(
+                        topic -> !latestStarts.getOrDefault(topic, Instant.MIN).isBefore(wroteAt));
+    }
+
+    Stream<ProducerTrace> findNew() {
+        return writing.stream().filter(trace -> findAppearance(trace).isPresent());
     }
 
     Stream<ProducerTrace> findNotRestarted() {
@@ -78,7 +117,7 @@ record ProducerWatch(
     }
 
     /**
-     * Finds the producers that wrote between the last two samples and that may have started between {@code from} and
+     * Finds the running producers that may have started between {@code from} and
      * {@code to}.
      */
     Stream<ProducerTrace> findStartedBetween(Instant from, Instant to) {

@@ -169,7 +169,11 @@ public class ReturnedClientsGuard implements DeletionGuard {
         ClientWatch earlier = ClientWatch.find(context.notes()).orElseGet(() -> ClientWatch.beginEmpty(context.now()));
         ClientSample sample = sampler.sampleClients(context.cluster(), cutover.brokers(), true);
         ClientWatch watch = earlier.update(
-                sample, new ReplicaPresence(sampler, cutover.brokers(), context), waivedClients, context.now());
+                sample,
+                new ReplicaPresence(sampler, cutover.brokers(), context),
+                waivedClients,
+                Duration.ZERO,
+                context.now());
         // Keep the stored producer sample, which was taken when clients were switched to the new brokers, instead of
         // replacing it. Every check then compares with that sample, so it reports even a producer that has written only
         // once since the switch.

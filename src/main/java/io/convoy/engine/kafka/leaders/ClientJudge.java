@@ -19,11 +19,12 @@ import java.util.Set;
  */
 final class ClientJudge {
 
-    /** Leaves time to move the leaders back within a minute. A producer whose silence proves nothing by then passes. */
+    /** Leaves time to move the leaders back within a minute. A producer whose silence proves nothing by then passes, unless it has stopped before. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(50);
 
     private final Map<PartitionId, Optional<BrokerId>> leaders;
     private final ReachedBrokers reached;
+    private final Set<String> suspects;
     private final Instant now;
     private final Set<Route> active = new HashSet<>();
     private final Set<Route> stopped = new HashSet<>();
@@ -34,7 +35,9 @@ final class ClientJudge {
             List<PartitionTrial> trials,
             Map<PartitionId, Optional<BrokerId>> leaders,
             ReachedBrokers reached,
+            Set<String> suspects,
             Instant now) {
+        this.suspects = suspects;
         this.leaders = leaders;
         this.reached = reached;
         this.now = now;
@@ -84,7 +87,10 @@ final class ClientJudge {
         if (stopped.contains(route) && trial.isOverdue(now)) {
             return track.require();
         }
-        return measureSilence(trial).equals(MAX_SILENCE) ? track.excuse() : track;
+        if (!measureSilence(trial).equals(MAX_SILENCE)) {
+            return track;
+        }
+        return suspects.contains(route.client()) ? track.require() : track.excuse();
     }
 
     private Duration measureSilence(PartitionTrial trial) {

@@ -8,8 +8,13 @@ import java.util.Optional;
  * @param name the client as it is waived, such as {@code group:reports}
  * @param value a number that changes whenever the client advances
  * @param member the id of the group's member to which the partition is assigned, if it is known
+ * @param anonymousRecords for the high watermark, a number that grows with the records of producers without idempotence
  */
-record ClientPosition(Kind kind, String name, long value, Optional<String> member) {
+record ClientPosition(Kind kind, String name, long value, Optional<String> member, Optional<Long> anonymousRecords) {
+
+    ClientPosition(Kind kind, String name, long value, Optional<String> member) {
+        this(kind, name, value, member, Optional.empty());
+    }
 
     ClientPosition(Kind kind, String name, long value) {
         this(kind, name, value, Optional.empty());

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.leaders;
 
 import io.convoy.engine.kafka.clients.ClientNames;
+import io.convoy.engine.kafka.clients.ProducerReader;
 import io.convoy.engine.kafka.connection.ClusterStateReader;
 import io.convoy.engine.kafka.connection.ExistingTopics;
 import io.convoy.engine.kafka.connection.KafkaAccessException;
@@ -41,7 +42,13 @@ record ClientPositionReader(Admin admin, ClusterStateReader.FutureAwaiter awaite
                 .add(position);
         if (!partitions.isEmpty()) {
             readGroups(partitions, sink);
-            readProducers(partitions, sink);
+            Map<TopicPartition, List<ProducerState>> producers = readProducers(partitions);
+            producers.forEach((partition, states) -> states.forEach(producer -> sink.accept(
+                    partition,
+                    new ClientPosition(
+                            Kind.PRODUCER,
+                            ClientNames.TYPE + ":" + ClientNames.ofProducerId(producer.producerId()),
+                            toPosition(producer)))));
             Map<TopicPartition, OffsetSpec> request = partitions.stream()
                     .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
             new ExistingTopics(admin, awaiter)
@@ -51,7 +58,10 @@ record ClientPositionReader(Admin admin, ClusterStateReader.FutureAwaiter awaite
                             new ClientPosition(
                                     Kind.WRITES,
                                     ClientNames.TYPE + ":" + ClientNames.ofTopic(partition.topic()),
-                                    end.offset())));
+                                    end.offset(),
+                                    Optional.empty(),
+                                    Optional.of(ProducerReader.countAnonymousRecords(
+                                            end.offset(), producers.getOrDefault(partition, List.of()))))));
         }
         return positions;
     }
@@ -104,22 +114,18 @@ record ClientPositionReader(Admin admin, ClusterStateReader.FutureAwaiter awaite
     }
 
     /** Brokers before Kafka 2.8 do not list producers, and a login may not read a tool's topic. The high watermark remains. */
-    private void readProducers(List<TopicPartition> partitions, BiConsumer<TopicPartition, ClientPosition> sink) {
+    private Map<TopicPartition, List<ProducerState>> readProducers(List<TopicPartition> partitions) {
+        Map<TopicPartition, List<ProducerState>> producers = new HashMap<>();
         try {
             new ExistingTopics(admin, awaiter)
                     .awaitPartitions(
                             partitions, admin.describeProducers(partitions)::partitionResult, "describing producers")
-                    .forEach((partition, state) -> state.activeProducers()
-                            .forEach(producer -> sink.accept(
-                                    partition,
-                                    new ClientPosition(
-                                            Kind.PRODUCER,
-                                            ClientNames.TYPE + ":" + ClientNames.ofProducerId(producer.producerId()),
-                                            toPosition(producer)))));
+                    .forEach((partition, state) -> producers.put(partition, state.activeProducers()));
         } catch (UnreachableKafkaException e) {
             if (!(e instanceof KafkaAccessException) && !(e.getCause() instanceof UnsupportedVersionException)) {
                 throw e;
             }
         }
+        return producers;
     }
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The decision to return partitions to their old brokers. It is stored before it is carried out.
@@ -26,6 +27,9 @@ record LeaderRetreat(
     /** How long a producer has to continue under the old leader. It covers Kafka's longest connection timeout. */
     static final Duration RESUME_TIME = Duration.ofSeconds(40);
 
+    /** A backlog is worth at least this time at the producer's peak rate. */
+    private static final Duration MIN_BACKLOG = Duration.ofSeconds(5);
+
     List<PartitionId> partitions() {
         return failed.stream().map(PartitionTrial::id).toList();
     }
@@ -40,23 +44,64 @@ record LeaderRetreat(
     }
 
     /**
-     * Returns whether the new leader was the cause. A producer that has ended, or has turned to another partition, also
-     * stops. Only one that continues under the old leader was cut off.
+     * Returns whether the new leader was the cause. A producer also stops when it ends, turns to another partition, or pauses between
+     * bursts. It was cut off if it delivers a backlog to the old leader, or if it continues there for the second time.
+     *
+     * @param suspects the clients that have stopped before
      */
-    boolean isConfirmed(Map<PartitionId, List<ClientPosition>> current) {
+    boolean isConfirmed(Map<PartitionId, List<ClientPosition>> current, Set<String> suspects, Instant now) {
         return isBelowMinimum
-                || failed.stream().anyMatch(trial -> trial.listAwaited(began).stream()
-                        .anyMatch(stopped -> stopped.kind() == Kind.GROUP
-                                || current.getOrDefault(trial.id(), List.of()).stream()
-                                        .anyMatch(position -> position.name().equals(stopped.name())
-                                                && position.value() != stopped.value())));
+                || listSuspects(current).stream().anyMatch(suspect -> suspects.contains(suspect.client()))
+                || hasAnonymousBacklog(current, now)
+                || failed.stream().anyMatch(trial -> trial.tracks().stream()
+                        .filter(track -> trial.isSilent(track, began))
+                        .anyMatch(track -> track.position().kind() == Kind.GROUP
+                                || isBacklog(track, measureAdvance(trial, track.position(), current), now)));
+    }
+
+    /** Lists the stopped clients that have continued under the old leaders. A topic whose rate has only dropped always has. */
+    List<TrialBatch.Suspect> listSuspects(Map<PartitionId, List<ClientPosition>> current) {
+        return failed.stream()
+                .flatMap(trial -> trial.listAwaited(began).stream()
+                        .filter(stopped -> measureAdvance(trial, stopped, current) > 0)
+                        .map(stopped -> new TrialBatch.Suspect(stopped.name(), trial.topic(), trial.partition())))
+                .toList();
+    }
+
+    private boolean isBacklog(PartitionTrial.Track track, long advance, Instant now) {
+        double seconds = Duration.between(began, now).plus(MIN_BACKLOG).toMillis() / 1e3;
+        return advance > Math.max(1, track.peakRate().orElse(0.0)) * seconds;
+    }
+
+    private boolean hasAnonymousBacklog(Map<PartitionId, List<ClientPosition>> current, Instant now) {
+        return failed.stream()
+                        .flatMap(trial -> trial
+                                .findDrop()
+                                .flatMap(writes -> PartitionTrial.findAnonymousRecords(
+                                                current.getOrDefault(trial.id(), List.of()))
+                                        .map(records -> writes.measureSurplus(records, now)))
+                                .stream())
+                        .mapToDouble(Double::doubleValue)
+                        .sum()
+                > 0;
+    }
+
+    private static long measureAdvance(
+            PartitionTrial trial, ClientPosition stopped, Map<PartitionId, List<ClientPosition>> current) {
+        return current.getOrDefault(trial.id(), List.of()).stream()
+                .filter(position -> position.name().equals(stopped.name()))
+                .mapToLong(position -> Math.abs(position.value() - stopped.value()))
+                .sum();
     }
 
     String describe() {
         return (isBelowMinimum
                         ? "Replicas fell below min.insync.replicas"
                         : Texts.abbreviateList(listClients(), 20) + " stopped advancing")
-                + " on " + MigrationBlocker.abbreviateList(partitions()) + " after the leadership moved to " + leaders;
+                + " on " + MigrationBlocker.abbreviateList(partitions()) + " after the leadership moved to " + leaders
+                + (failed.stream().anyMatch(trial -> trial.findDrop().isPresent())
+                        ? " (the writes of producers without idempotence dropped)"
+                        : "");
     }
 
     Incident toIncident(String conclusion, Optional<Instant> end) {

@@ -156,20 +156,27 @@ public record LeaderTrials(
                 .filter(partition -> retreat.partitions().contains(partition.id()) && hasNewLeader(partition))
                 .map(PartitionState::id)
                 .toList();
-        boolean isConfirmed = retreat.isReported()
-                || !stuck.isEmpty()
-                || retreat.isConfirmed(readPositions(retreat.partitions().stream()
+        boolean isCertain = retreat.isReported() || !stuck.isEmpty();
+        Map<PartitionId, List<ClientPosition>> positions = isCertain
+                ? Map.of()
+                : readPositions(retreat.partitions().stream()
                         .filter(partition -> view.hasTopic(partition.topic()))
-                        .toList()));
+                        .toList());
+        boolean isConfirmed =
+                isCertain || retreat.isConfirmed(positions, loadBatch().listSuspectedClients(), context.now());
         if (!isTimeUp && (!stuck.isEmpty() || !isConfirmed)) {
             return Outcome.waiting(retreat.describe() + ". Convoy moves the leaders back", Duration.ofSeconds(1));
         }
         if (!isConfirmed) {
+            List<TrialBatch.Suspect> suspects = retreat.listSuspects(positions);
             endRetreat(
                     retreat.toIncident(
-                            "They did not continue under the old leaders either, so Convoy moved the partitions again",
+                            (suspects.isEmpty()
+                                            ? "They did not continue under the old leaders either"
+                                            : "They had no backlog for the old leaders and may only have paused")
+                                    + ", so Convoy moved the partitions again",
                             Optional.of(context.now())),
-                    loadBatch().size());
+                    loadBatch().repeat(suspects));
             return Outcome.waiting("The partitions are moved again", Duration.ZERO);
         }
         String result = stuck.isEmpty()
@@ -195,14 +202,14 @@ public record LeaderTrials(
         }
         endRetreat(
                 retreat.toIncident(result, Optional.of(context.now()).filter(now -> stuck.isEmpty())),
-                step.destination().size());
+                TrialBatch.first(step.destination().size()));
         return Outcome.giveUp(KafkaCode.CLIENTS_STOPPED_IN_TRIAL, message);
     }
 
-    private void endRetreat(Incident incident, int batchSize) {
+    private void endRetreat(Incident incident, TrialBatch nextBatch) {
         incident.saveTo(context.notes());
         context.notes().remove(RETREAT_NOTE);
-        context.notes().put(BATCH_NOTE, TrialBatch.first(batchSize));
+        context.notes().put(BATCH_NOTE, nextBatch);
     }
 
     /** A partition is left alone unless it still has all original replicas, and enough of them are in sync to accept writes. */

@@ -15,9 +15,16 @@ import java.util.stream.Collectors;
  * @param since when the partition was first sampled, or first seen with its new leader
  * @param tracks all clients before the election; afterwards without idle groups
  * @param dueOffset the end of the records that groups have had time to commit when the trial is overdue
+ * @param anonymous the writes of producers without idempotence, until they have passed
  */
 record PartitionTrial(
-        String topic, int partition, Stage stage, Instant since, List<Track> tracks, Optional<Long> dueOffset) {
+        String topic,
+        int partition,
+        Stage stage,
+        Instant since,
+        List<Track> tracks,
+        Optional<Long> dueOffset,
+        Optional<AnonymousWrites> anonymous) {
 
     /** The time for which clients are sampled before the election. It covers two automatic commits of a consumer. */
     static final Duration BASELINE = Duration.ofSeconds(12);
@@ -41,16 +48,18 @@ record PartitionTrial(
      * @param changes the number of changes in this stage; before the election, only those without a long pause between them
      * @param rate the writes before the election, until the {@link ClientJudge} has decided; empty for a group
      * @param excused present once the partition no longer waits for this client
+     * @param peakRate a producer's highest advance in a second before the election
      */
     record Track(
             ClientPosition position,
             int changes,
             Instant changedAt,
             Optional<WriteRate> rate,
-            Optional<Boolean> excused) {
+            Optional<Boolean> excused,
+            Optional<Double> peakRate) {
 
         Track(ClientPosition position, int changes, Instant changedAt) {
-            this(position, changes, changedAt, Optional.empty(), Optional.empty());
+            this(position, changes, changedAt, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         Track advance(ClientPosition current, Stage stage, Instant now) {
@@ -58,10 +67,23 @@ record PartitionTrial(
             Optional<WriteRate> newRate = stage == Stage.BEFORE_ELECTION && position.kind() != Kind.GROUP
                     ? Optional.of(rate.orElse(WriteRate.begin(now)).add(distance, now))
                     : rate;
+            Optional<Double> newPeak = rate.filter(writes ->
+                            stage == Stage.BEFORE_ELECTION && writes.sampledAt().isBefore(now))
+                    .map(writes -> Math.max(
+                            peakRate.orElse(0.0),
+                            1e3
+                                    * distance
+                                    / Duration.between(writes.sampledAt(), now).toMillis()))
+                    .or(() -> peakRate);
             return distance == 0
-                    ? new Track(position, changes, changedAt, newRate, excused)
+                    ? new Track(position, changes, changedAt, newRate, excused, newPeak)
                     : new Track(
-                            current, stage == Stage.ELECTED || isRecent(now) ? changes + 1 : 1, now, newRate, excused);
+                            current,
+                            stage == Stage.ELECTED || isRecent(now) ? changes + 1 : 1,
+                            now,
+                            newRate,
+                            excused,
+                            newPeak);
         }
 
         /** A group needs no rate, because the partition shows whether it has anything to read. */
@@ -75,15 +97,15 @@ record PartitionTrial(
         /** Groups and busy watermarks must advance in this partition. The others are judged together with other partitions. */
         Track afterElection(Instant now) {
             boolean isRequired = position.kind() != Kind.PRODUCER && isExpectedToAdvance(now);
-            return new Track(position, 0, now, isRequired ? Optional.empty() : rate, Optional.empty());
+            return new Track(position, 0, now, isRequired ? Optional.empty() : rate, Optional.empty(), peakRate);
         }
 
         Track require() {
-            return new Track(position, changes, changedAt);
+            return new Track(position, changes, changedAt, Optional.empty(), Optional.empty(), peakRate);
         }
 
         Track excuse() {
-            return new Track(position, changes, changedAt, Optional.empty(), Optional.of(true));
+            return new Track(position, changes, changedAt, Optional.empty(), Optional.of(true), Optional.empty());
         }
 
         boolean isRequired() {
@@ -101,7 +123,14 @@ record PartitionTrial(
     }
 
     static PartitionTrial begin(PartitionId id, Instant now) {
-        return new PartitionTrial(id.topic(), id.partition(), Stage.BEFORE_ELECTION, now, List.of(), Optional.empty());
+        return new PartitionTrial(
+                id.topic(),
+                id.partition(),
+                Stage.BEFORE_ELECTION,
+                now,
+                List.of(),
+                Optional.empty(),
+                Optional.of(AnonymousWrites.NONE));
     }
 
     PartitionId id() {
@@ -116,6 +145,8 @@ record PartitionTrial(
                 .map(position -> known.getOrDefault(position.name(), new Track(position, 0, now))
                         .advance(position, stage, now))
                 .toList();
+        Optional<AnonymousWrites> writes = anonymous.flatMap(
+                earlier -> findAnonymousRecords(positions).map(records -> earlier.add(records, hasNewLeader, now)));
         if (stage == Stage.BEFORE_ELECTION && hasNewLeader) {
             return new PartitionTrial(
                     topic,
@@ -126,11 +157,18 @@ record PartitionTrial(
                             .filter(track -> track.position.kind() != Kind.GROUP || track.isExpectedToAdvance(now))
                             .map(track -> track.afterElection(now))
                             .toList(),
-                    findEnd(updated));
+                    findEnd(updated),
+                    writes.filter(AnonymousWrites::hasBaseline));
         }
         boolean leavesTimeToCommit = !now.plus(BASELINE).isAfter(since.plus(PATIENCE));
         return new PartitionTrial(
-                topic, partition, stage, since, updated, leavesTimeToCommit ? findEnd(updated) : dueOffset);
+                topic, partition, stage, since, updated, leavesTimeToCommit ? findEnd(updated) : dueOffset, writes);
+    }
+
+    static Optional<Long> findAnonymousRecords(List<ClientPosition> positions) {
+        return positions.stream()
+                .flatMap(position -> position.anonymousRecords().stream())
+                .findFirst();
     }
 
     private static Optional<Long> findEnd(List<Track> tracks) {
@@ -150,12 +188,21 @@ record PartitionTrial(
     }
 
     PartitionTrial withTracks(List<Track> judged) {
-        return new PartitionTrial(topic, partition, stage, since, judged, dueOffset);
+        return new PartitionTrial(topic, partition, stage, since, judged, dueOffset, anonymous);
+    }
+
+    PartitionTrial withAnonymous(Optional<AnonymousWrites> judged) {
+        return new PartitionTrial(topic, partition, stage, since, tracks, dueOffset, judged);
+    }
+
+    Optional<AnonymousWrites> findDrop() {
+        return anonymous.filter(AnonymousWrites::hasDropped);
     }
 
     boolean canPass(Instant now) {
         return stage == Stage.ELECTED
                 && listAwaited(now).isEmpty()
+                && anonymous.isEmpty()
                 && tracks.stream().allMatch(track -> track.rate.isEmpty());
     }
 
@@ -167,8 +214,11 @@ record PartitionTrial(
         boolean haveAllAdvanced = tracks.stream()
                 .filter(Track::isRequired)
                 .allMatch(track -> hasAdvanced(track, now) || track.changedAt.equals(now));
-        return stage == Stage.ELECTED && haveAllAdvanced && !listAwaited(now).isEmpty()
-                ? new PartitionTrial(topic, partition, stage, now, tracks, dueOffset)
+        return stage == Stage.ELECTED
+                        && haveAllAdvanced
+                        && findDrop().isEmpty()
+                        && !listAwaited(now).isEmpty()
+                ? new PartitionTrial(topic, partition, stage, now, tracks, dueOffset, anonymous)
                 : this;
     }
 
@@ -186,9 +236,14 @@ record PartitionTrial(
     /** Lists the clients that must advance, and have not done so under the new leader. */
     List<ClientPosition> listAwaited(Instant now) {
         return tracks.stream()
-                .filter(track -> track.isRequired() && !hasAdvanced(track, now))
+                .filter(track -> isSilent(track, now)
+                        || (track.position.kind() == Kind.WRITES && findDrop().isPresent()))
                 .map(Track::position)
                 .toList();
+    }
+
+    boolean isSilent(Track track, Instant now) {
+        return track.isRequired() && !hasAdvanced(track, now);
     }
 
     boolean hasAdvanced(Track track, Instant now) {
@@ -203,6 +258,6 @@ record PartitionTrial(
     }
 
     PartitionTrial pass() {
-        return new PartitionTrial(topic, partition, Stage.PASSED, since, List.of(), Optional.empty());
+        return new PartitionTrial(topic, partition, Stage.PASSED, since, List.of(), Optional.empty(), Optional.empty());
     }
 }

@@ -14,19 +14,45 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The partitions that have replicas on both sides, and whose clients are being watched. It performs no I/O.
  *
  * @param size how many partitions may be on trial at a time. It starts with one for each new broker, and quadruples with each batch that passes.
+ * @param suspects the producers that have stopped once, possibly by chance, in a partition that has not passed since
  */
-record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials, Optional<ReachedBrokers> reached) {
+record TrialBatch(
+        int size,
+        Instant sampledAt,
+        List<PartitionTrial> trials,
+        Optional<ReachedBrokers> reached,
+        Optional<List<Suspect>> suspects) {
 
     private static final int GROWTH_PER_PASS = 3;
     private static final int MAX_SIZE = 500;
 
+    /** A client, and the partition in which it stopped. */
+    record Suspect(String client, String topic, int partition) {}
+
     static TrialBatch first(int newBrokers) {
-        return new TrialBatch(Math.max(1, newBrokers), Instant.EPOCH, List.of(), Optional.empty());
+        return new TrialBatch(Math.max(1, newBrokers), Instant.EPOCH, List.of(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the batch with which the partitions of an unconfirmed retreat are tried again. */
+    TrialBatch repeat(List<Suspect> added) {
+        return new TrialBatch(
+                size,
+                Instant.EPOCH,
+                List.of(),
+                reached,
+                Optional.of(Stream.concat(suspects.orElse(List.of()).stream(), added.stream())
+                        .distinct()
+                        .toList()));
+    }
+
+    Set<String> listSuspectedClients() {
+        return suspects.orElse(List.of()).stream().map(Suspect::client).collect(Collectors.toSet());
     }
 
     /** Returns the partitions among these whose clients must be sampled. */
@@ -66,19 +92,28 @@ record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials, Opti
                     proven.computeIfAbsent(broker, unused -> new ArrayList<>()).addAll(sample.listProven()));
         });
         ReachedBrokers reachedNow = reached.orElse(ReachedBrokers.NONE).with(proven, samples);
-        ClientJudge judge = new ClientJudge(samples, partitions, reachedNow, now);
+        ClientJudge judge = new ClientJudge(samples, partitions, reachedNow, listSuspectedClients(), now);
+        AnonymousWritesJudge.Result anonymous = new AnonymousWritesJudge(partitions, reachedNow, now).judge(samples);
 
         List<PartitionTrial> updated = new ArrayList<>();
-        int passed = 0;
-        for (PartitionTrial sample : samples) {
+        Set<PartitionId> passed = new HashSet<>();
+        for (PartitionTrial sample : anonymous.trials()) {
             PartitionTrial sampled = judge.judge(sample);
             PartitionTrial trial = isOnTime ? sampled : sampled.afterInterruption(now);
             boolean passes = trial.canPass(now);
-            passed += passes ? 1 : 0;
+            if (passes) {
+                passed.add(trial.id());
+            }
             updated.add(passes ? trial.pass() : trial);
         }
         return new TrialBatch(
-                Math.min(MAX_SIZE, size + GROWTH_PER_PASS * passed), now, updated, Optional.of(reachedNow));
+                Math.min(MAX_SIZE, size + GROWTH_PER_PASS * passed.size()),
+                now,
+                updated,
+                Optional.of(anonymous.reached()),
+                suspects.map(all -> all.stream()
+                        .filter(suspect -> !passed.contains(new PartitionId(suspect.topic(), suspect.partition())))
+                        .toList()));
     }
 
     List<PartitionTrial> listOverdue() {

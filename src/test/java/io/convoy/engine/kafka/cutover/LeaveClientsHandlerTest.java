@@ -8,6 +8,7 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -29,7 +30,8 @@ class LeaveClientsHandlerTest {
 
         assertThat(cluster.poll()).isInstanceOf(Outcome.Waiting.class);
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
-        assertThat(cluster.notes().listMeasurements()).singleElement().satisfies(table -> {
+        assertThat(cluster.notes().listMeasurements().get(1).rows()).containsExactly(List.of("orders", "Restarted"));
+        assertThat(cluster.notes().listMeasurements()).first().satisfies(table -> {
             assertThat(table.rows()).isEmpty();
             assertThat(table.unobserved()).anyMatch(line -> line.contains("without idempotence"));
         });
@@ -79,6 +81,22 @@ class LeaveClientsHandlerTest {
 
         assertThat(needOf(outcome)).isEqualTo(OperatorRequest.Need.CONFIRMATION);
         assertThat(listObjectionNames(outcome)).containsExactly("client:orders");
+    }
+
+    @Test
+    void theRequestToRestartObjectsOnlyToClientsThatHaveNot() {
+        cluster.members.add(ORDERS);
+        cluster.producers.putAll(Map.of("7", 10L, "8", 10L));
+        cluster.nonIdempotentTopics.add("clicks");
+        cluster.poll();
+        cluster.members.set(0, new GroupMember("orders-uuid-2", "billing", "orders", "10.0.0.1"));
+        cluster.producers.putAll(Map.of("7", 11L, "9", 5L));
+
+        Outcome outcome = cluster.poll();
+
+        assertThat(listObjectionNames(outcome)).containsExactly("client:producer-id=7");
+        assertThat(outcome.toString())
+                .contains("Not restarted: producer-id=7", "Unknown: orders, topic=clicks", "Restarted: producer-id=9");
     }
 
     @Test

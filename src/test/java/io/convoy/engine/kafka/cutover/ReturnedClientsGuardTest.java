@@ -18,7 +18,7 @@ class ReturnedClientsGuardTest {
         cluster.advanceTime(Duration.ofDays(3));
 
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
-        assertThat(cluster.notes().listMeasurements()).hasSize(2);
+        assertThat(cluster.notes().listMeasurements()).hasSize(3);
     }
 
     @Test

@@ -91,25 +91,29 @@ class TrialBatchTest {
                 second -> Math.min(second, ELECTION + 2));
 
         assertThat(retreat.listClients()).containsExactly("group");
-        assertThat(retreat.isConfirmed(Map.of())).isTrue();
+        assertThat(retreat.isConfirmed(Map.of(), Set.of(), retreat.began())).isTrue();
     }
 
     @Test
-    void aStoppedProducerNeedsAPersonOnlyIfItContinuesUnderTheOldLeader() {
+    void aStoppedProducerNeedsAPersonOnlyIfItHasABacklogOrContinuesForTheSecondTime() {
         LeaderRetreat retreat = retreatOf(
                 TrialBatchTest::advanceSteadily, TrialBatchTest::stopAtElection, TrialBatchTest::advanceSteadily);
 
-        assertThat(retreat.isConfirmed(positionsAt(
-                        60,
-                        TrialBatchTest::advanceSteadily,
-                        TrialBatchTest::stopAtElection,
-                        TrialBatchTest::advanceSteadily)))
-                .isFalse();
-        assertThat(retreat.isConfirmed(positionsAt(
-                        60,
-                        TrialBatchTest::advanceSteadily,
-                        TrialBatchTest::advanceSteadily,
-                        TrialBatchTest::advanceSteadily)))
+        LongUnaryOperator steady = TrialBatchTest::advanceSteadily;
+        Instant now = Instant.ofEpochSecond(1060);
+        var ended = positionsAt(60, steady, TrialBatchTest::stopAtElection, steady);
+        var resumed = positionsAt(60, steady, second -> second - 20, steady);
+
+        assertThat(retreat.isConfirmed(ended, Set.of("producer"), now)).isFalse();
+        assertThat(retreat.isConfirmed(resumed, Set.of(), now)).isFalse();
+        assertThat(retreat.isConfirmed(
+                        resumed,
+                        TrialBatch.first(1)
+                                .repeat(retreat.listSuspects(resumed))
+                                .listSuspectedClients(),
+                        now))
+                .isTrue();
+        assertThat(retreat.isConfirmed(positionsAt(60, steady, steady, steady), Set.of(), now))
                 .isTrue();
     }
 

@@ -43,12 +43,14 @@ final class FaultyKafkaWorld implements World {
     private final VirtualMachines machines;
     private final SharedClusterInvariants invariants;
     private final FinalState finalState;
+    private final ClientListInvariant clientList;
     private final Cluster cluster;
     private final ChangePlan plan;
     private Optional<KafkaOperator> operator = Optional.empty();
     private Instant changedAt = Instant.EPOCH;
     private boolean isWatchingClients;
     private boolean isAtCutover;
+    private boolean haveOwnersBeenAsked;
 
     FaultyKafkaWorld(SharedClusterShape shape, long seed) {
         this.shape = shape;
@@ -64,6 +66,7 @@ final class FaultyKafkaWorld implements World {
         kafka.advanceClients = clients::advance;
         invariants = new SharedClusterInvariants(kafka, clients, beans.get(Trace.class));
         invariants.observe(machines, link);
+        clientList = new ClientListInvariant(kafka, clients);
         finalState = new FinalState(kafka, owners);
         new VirtualAdmin(kafka, clients, link).install(beans, machines);
         cluster = shape.createEntry();
@@ -156,6 +159,20 @@ final class FaultyKafkaWorld implements World {
         isAtCutover =
                 position.currentSteps(KafkaStep.LeaveClients.class).findAny().isPresent();
         operator.orElseThrow().correctNamedClients();
+        String message = operator.orElseThrow().convoy().state().reason();
+        if (isAtCutover && (message.contains("Clients that have not left") || message.contains("No client "))) {
+            followCutover(message);
+        }
+    }
+
+    private void followCutover(String message) {
+        if (!haveOwnersBeenAsked) {
+            haveOwnersBeenAsked = true;
+            operator.orElseThrow().restartClients(shape.listRestartedEarly(clients), true);
+        }
+        if (invariants.listFaults().isEmpty()) {
+            clientList.check(message);
+        }
     }
 
     @Override

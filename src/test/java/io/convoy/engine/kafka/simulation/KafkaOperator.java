@@ -13,6 +13,7 @@ import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.ResetRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -32,8 +33,12 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
     private static final int REPLACEMENT_ID_OFFSET = 100;
 
     void restartClients(boolean withNewBootstrapServers) {
+        restartClients(clients.all, withNewBootstrapServers);
+    }
+
+    void restartClients(List<RandomClient> restarted, boolean withNewBootstrapServers) {
         kafka.advance();
-        for (RandomClient client : clients.all) {
+        for (RandomClient client : restarted) {
             client.hasNewBootstrapServers = withNewBootstrapServers;
             clients.restart(client);
             // A client that cannot start is corrected at once.

@@ -27,6 +27,12 @@ final class RandomClient {
 
     final Map<String, Instant> lastRequestsByHost = new TreeMap<>();
 
+    /** The records that wait for a leader that the producer cannot reach. */
+    final Map<VirtualPartition, Long> backlog = new LinkedHashMap<>();
+
+    /** Such a producer has no producer id, and queues its records. The others wait for each answer. */
+    boolean usesLibrdkafka;
+
     boolean reachesNewBrokers = true;
     boolean hasNewBootstrapServers;
     int restarts;

@@ -34,6 +34,7 @@ final class RandomClients implements ClientState {
 
     private static final long STEP_MILLIS = 1_000;
     private static final long COMMIT_MILLIS = 5_000;
+    private static final long LIBRDKAFKA_QUEUE = 100_000;
     private static final int LARGEST_EXACT_MEAN = 30;
     private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
     private static final Duration COUNTER_LIFETIME = Duration.ofHours(1);
@@ -57,6 +58,13 @@ final class RandomClients implements ClientState {
             all.add(new RandomClient(topic + "-writer" + number, topic, true, writeGap));
         }
         all.add(new RandomClient(topic + "-reader", topic, false, pollGap));
+    }
+
+    RandomClient addLibrdkafkaProducer(String name, String topic, Duration writeGap) {
+        RandomClient producer = new RandomClient(name, topic, true, writeGap);
+        producer.usesLibrdkafka = true;
+        all.add(producer);
+        return producer;
     }
 
     Instant getAdvancedTo() {
@@ -97,6 +105,7 @@ final class RandomClients implements ClientState {
     void restart(RandomClient client) {
         client.restarts++;
         client.sent.clear();
+        client.backlog.clear();
         kafka.brokers.values().stream()
                 .filter(broker -> broker.isNew == client.hasNewBootstrapServers
                         && broker.isResponding()
@@ -143,7 +152,10 @@ final class RandomClients implements ClientState {
     }
 
     private void produce(RandomClient client, VirtualPartition partition, long records, long millis) {
-        if (write(client, partition, records, millis)) {
+        if (client.usesLibrdkafka) {
+            long queued = Math.min(LIBRDKAFKA_QUEUE, records + client.backlog.getOrDefault(partition, 0L));
+            client.backlog.put(partition, write(client, partition, Math.max(records, queued), millis) ? 0 : queued);
+        } else if (write(client, partition, records, millis)) {
             client.sent.merge(
                     partition,
                     new RandomClient.Sent(records, millis),
@@ -227,7 +239,7 @@ final class RandomClients implements ClientState {
                         .map(sent -> new ProducerState(
                                 getProducerId(client),
                                 0,
-                                (int) sent.records(),
+                                (int) sent.records() - 1,
                                 sent.lastMillis(),
                                 OptionalInt.empty(),
                                 OptionalLong.empty())))

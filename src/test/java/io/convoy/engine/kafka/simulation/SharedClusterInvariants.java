@@ -84,10 +84,19 @@ final class SharedClusterInvariants {
                 && client.cutOffSince
                         .filter(since -> since.plus(LONGEST_CUT_OFF).isBefore(clients.getAdvancedTo()))
                         .isPresent()
+                && !isHiddenByOthers(client)
                 && listFaults().isEmpty()) {
             breaches.add(Invariant.PROTECTION.violated(
                     "client-cut-off", client.name + " has not reached its leader for a minute"));
         }
+    }
+
+    /** Brokers before Kafka 2.8 list no producers. The end offset hardly shows one that writes a tenth as much as its neighbour. */
+    private boolean isHiddenByOthers(RandomClient client) {
+        return client.isProducer
+                && !client.usesLibrdkafka
+                && !kafka.isAtLeast("2.8")
+                && clients.all.stream().anyMatch(other -> other.usesLibrdkafka && other.reachesNewBrokers);
     }
 
     private void checkReassignment(VirtualPartition partition) {

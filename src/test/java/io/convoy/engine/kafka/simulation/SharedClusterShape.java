@@ -9,6 +9,7 @@ import io.convoy.simulation.search.Chosen;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
     static final int VOTERS = 3;
 
     private static final Duration SPARSE = Duration.ofSeconds(10);
+    private static final Duration VERY_BUSY = Duration.ofMillis(20);
     private static final int RACK_COUNT = 3;
 
     private static final Choice KRAFT_VERSION = Choice.of("version", "3.9.2", "4.1.1", "4.3.1");
@@ -50,6 +52,10 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
             "orders-reader",
             "audit-writer1",
             "audit-reader");
+    private static final Choice LIBRDKAFKA =
+            Choice.of("librdkafka", "none", "none", "none", "none", "healthy", "firewalled", "one-of-two-firewalled");
+    private static final Choice RESTARTED_EARLY =
+            Choice.of("restarted-early", "none", "none", "none", "all", "all-but-one");
     private static final Choice LEADER_REBALANCE = Choice.of("leader-rebalance", false, true);
 
     private static final String ENTRY = """
@@ -82,7 +88,21 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                                 JMX,
                                 AUDIT_TRAFFIC,
                                 FIREWALLED,
+                                LIBRDKAFKA,
+                                RESTARTED_EARLY,
                                 LEADER_REBALANCE))
+                .toList();
+    }
+
+    /** Lists the clients whose owners restart them as soon as the cutover asks. The last producer of the busy topic may be forgotten. */
+    List<RandomClient> listRestartedEarly(RandomClients clients) {
+        Optional<RandomClient> forgotten = clients.all.stream()
+                .filter(client -> client.isProducer
+                        && client.topic.equals("orders")
+                        && options.is(RESTARTED_EARLY, "all-but-one"))
+                .reduce((earlier, later) -> later);
+        return clients.all.stream()
+                .filter(client -> !options.is(RESTARTED_EARLY, "none") && !forgotten.equals(Optional.of(client)))
                 .toList();
     }
 
@@ -219,5 +239,12 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
             clients.addApplication("audit", 1, IDLE, IDLE);
         }
         clients.all.forEach(client -> client.reachesNewBrokers = !options.is(FIREWALLED, client.name));
+        if (options.is(LIBRDKAFKA, "one-of-two-firewalled")) {
+            clients.addLibrdkafkaProducer("orders-rdkafka2", "orders", VERY_BUSY);
+        }
+        if (!options.is(LIBRDKAFKA, "none")) {
+            clients.addLibrdkafkaProducer("orders-rdkafka1", "orders", VERY_BUSY).reachesNewBrokers =
+                    options.is(LIBRDKAFKA, "healthy");
+        }
     }
 }
