@@ -81,8 +81,8 @@ final class EvidenceCommand implements Callable<Integer> {
                         "Approved by " + approval.by() + ", " + TimestampFormatter.formatToMinute(approval.at())));
         evidence.losses().forEach(loss -> lines.add("Loss accepted by " + describeDecision(loss)));
         evidence.decisions().stream()
-                .filter(decision ->
-                        decision.what().matches("(?s)step\\.(overridden|waived) .*|cluster\\.change-accepted.*"))
+                .filter(decision -> decision.what()
+                        .matches("(?s)step\\.(overridden|waived) .*|cluster\\.change-accepted.*|run\\.tuned.*"))
                 .forEach(decision -> lines.add(describeDecision(decision)));
         evidence.left().forEach(leftover -> lines.add("Left: " + leftover.text()));
         for (Evidence.StepEvidence step : evidence.steps()) {
