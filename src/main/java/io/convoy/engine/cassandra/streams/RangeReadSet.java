@@ -131,10 +131,11 @@ final class RangeReadSet {
     }
 
     int count() {
-        return defaultReadBits.cardinality()
-                + substituteRangesBySource.values().stream()
-                        .mapToInt(BitSet::cardinality)
-                        .sum();
+        int count = defaultReadBits.cardinality();
+        for (BitSet ranges : substituteRangesBySource.values()) {
+            count += ranges.cardinality();
+        }
+        return count;
     }
 
     /** Passes the range index and the source of each read to the action. */

@@ -17,7 +17,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /** Counts a table's {@link SingleReplicaRows} before the comparison first repairs it or reads it at a quorum. */
@@ -34,29 +33,42 @@ record ReplicaSampler(String datacenter, RepairClusterSnapshot snapshot, StepCon
      * @return whether their rows may be read now: every table has a count, and none has yet to be shown
      */
     boolean sample(Set<TablePart> parts, List<String> keyspaces, long deadlineNanos) {
-        return sample(parts.stream().filter(part -> keyspaces.contains(part.keyspace())), false, deadlineNanos);
+        return sample(
+                parts.stream()
+                        .filter(part -> keyspaces.contains(part.keyspace()))
+                        .toList(),
+                false,
+                deadlineNanos);
     }
 
     /** Does the same for every table of the keyspaces, because a {@link ReplicaRepair} precedes all trees. */
     boolean sampleAllTables(List<String> keyspaces, long deadlineNanos) {
+        Set<String> sampled =
+                SingleReplicaRows.load(context.notes(), datacenter).samples().keySet();
         return sample(
                 keyspaces.stream()
+                        .filter(name -> !Keyspace.isSystem(name))
                         .flatMap(name -> snapshot.findKeyspace(name).stream())
                         .flatMap(keyspace -> RepairClusterSnapshot.tableNames(keyspace)
+                                .filter(table -> !sampled.contains(keyspace.name() + "." + table))
                                 .flatMap(table -> TokenSubrange.WHOLE_RING.stream()
-                                        .map(subrange -> new TablePart(keyspace.name(), table, subrange)))),
+                                        .map(subrange -> new TablePart(keyspace.name(), table, subrange))))
+                        .toList(),
                 true,
                 deadlineNanos);
     }
 
-    private boolean sample(Stream<TablePart> parts, boolean isBeforeTrees, long deadlineNanos) {
+    private boolean sample(List<TablePart> parts, boolean isBeforeTrees, long deadlineNanos) {
+        if (parts.isEmpty()) {
+            return true;
+        }
         SingleReplicaRows stored = SingleReplicaRows.load(context.notes(), datacenter);
         Map<String, ReplicaSample> samples = new TreeMap<>(stored.samples());
         Set<String> provisional = new TreeSet<>(stored.provisional().orElse(Set.of()));
         Predicate<String> isDue =
                 table -> !samples.containsKey(table) || (!isBeforeTrees && provisional.contains(table));
-        Map<String, List<TablePart>> pending = parts.filter(
-                        part -> isDue.test(part.qualifiedTable()) && canHaveSingleReplicaRows(part))
+        Map<String, List<TablePart>> pending = parts.stream()
+                .filter(part -> isDue.test(part.qualifiedTable()) && canHaveSingleReplicaRows(part))
                 .collect(Collectors.groupingBy(TablePart::qualifiedTable, TreeMap::new, Collectors.toList()));
 
         if (pending.isEmpty()) {

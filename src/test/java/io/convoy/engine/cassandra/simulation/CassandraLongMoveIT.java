@@ -43,6 +43,13 @@ class CassandraLongMoveIT {
                 .containsKey("replacement");
     }
 
+    @ParameterizedTest
+    @MethodSource("firstTenSeeds")
+    void aReducedClustersDominantKeyspaceMovesDespiteWeeklyReplacements(long seed) {
+        assertThat(MoveAims.assertMove(ClusterShape.REDUCED_REFERENCE.withFirstKeyspaceShare(0.9), seed, true))
+                .containsKey("replacement");
+    }
+
     @Test
     void theGapsInTheFreezeCostAtMostATenthOfTheRebuild() {
         MoveAims.assertCostOfGaps(ClusterShape.REFERENCE, 1);

@@ -47,14 +47,10 @@ record ClusterShape(
     static final Duration ROUND_TRIP = Duration.ofMillis(70);
 
     static final ClusterShape REFERENCE = new ClusterShape(
-            2,
-            30,
-            Integer.getInteger("convoy.simulation.tokens", 256),
-            2_000_000_000_000L,
-            20,
-            40,
-            100_000,
-            Integer.getInteger("convoy.simulation.percent", 1));
+            2, 30, 256, 2_000_000_000_000L, 20, 40, 100_000, Integer.getInteger("convoy.simulation.percent", 1));
+
+    /** Its nodes are as full as the reference's, so each phase takes about as many nights, at a fraction of the processor time. */
+    static final ClusterShape REDUCED_REFERENCE = new ClusterShape(1, 15, 16, 2_000_000_000_000L, 2, 20, 25_000, 10);
 
     static final ClusterShape TINY = new ClusterShape(1, 6, 4, 200_000_000_000L, 1, 10, 200, 100);
     static final ClusterShape SMALL = new ClusterShape(1, 6, 16, 800_000_000_000L, 4, 10, 2_000, 100);
