@@ -158,6 +158,16 @@ public record Attempt(
                 : withFailureCounters(previousAttempts.get(previousAttempts.size() - 1).setbacks);
     }
 
+    /** Keeps a gate closed whose previous attempt ended closed, as after an amendment. It would otherwise count as having asked. */
+    public Attempt inheritGateClosure(List<Attempt> previousAttempts) {
+        return previousAttempts.stream()
+                .reduce((earlier, later) -> later)
+                .flatMap(Attempt::progress)
+                .filter(last -> last.gateClosure().isPresent())
+                .map(last -> withProgress(last, startedAt))
+                .orElse(this);
+    }
+
     /**
      * Returns what this attempt needs from the operator, if anything. The result is empty if Convoy has stopped polling
      * the run. It is also empty if the run now waits for another reason, such as a hold or a failed poll.

@@ -86,7 +86,8 @@ record ClaimContext(
         }
         return Attempt.begin(
                         upcomingStep.planned().id(), upcomingStep.direction(), previousAttempts.size() + 1, epoch, now)
-                .inheritFailureCounters(previousAttempts);
+                .inheritFailureCounters(previousAttempts)
+                .inheritGateClosure(previousAttempts);
     }
 
     /** Returns whether nothing has been attempted in this run yet. */

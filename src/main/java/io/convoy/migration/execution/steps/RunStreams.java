@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Puts all streams of a run behind a {@link CycleGate}, whether a handler, a guard or a precondition starts them. */
 @Singleton
@@ -51,6 +52,20 @@ class RunStreams implements StreamSupervisor {
                         || wait.filter(found -> found.checkAgainAfter().isZero())
                                 .isPresent()
                 ? waiting.withDelay(Duration.ZERO)
-                : wait.orElse(waiting);
+                : wait.map(found -> keepGateClosed(found, waiting)).orElse(waiting);
+    }
+
+    /** A gate whose proof waits for a gap must not be announced as open. */
+    private static Outcome.Waiting keepGateClosed(Outcome.Waiting wait, Outcome.Waiting ofStep) {
+        return ofStep.progress().gateClosure().isEmpty()
+                ? wait
+                : new Outcome.Waiting(
+                        ofStep.progress()
+                                .withDetail(ofStep.progress().detail() + ". "
+                                        + wait.progress().detail()),
+                        wait.checkAgainAfter(),
+                        wait.suspendsTimeLimit(),
+                        Stream.concat(ofStep.conditions().stream(), wait.conditions().stream())
+                                .toList());
     }
 }
