@@ -23,20 +23,20 @@ final class LossDetector {
     private final RingObservation before;
     private final RingObservation after;
     private final Instant recordStart;
-    private final Instant gapEnd;
+    private final List<OutageWatch.Gap> gaps;
     private final List<PossibleLoss> losses = new ArrayList<>();
 
-    private LossDetector(RingObservation before, RingObservation after, Instant recordStart, Instant gapEnd) {
+    private LossDetector(
+            RingObservation before, RingObservation after, Instant recordStart, List<OutageWatch.Gap> gaps) {
         this.before = before;
         this.after = after;
         this.recordStart = recordStart;
-        this.gapEnd = gapEnd;
+        this.gaps = gaps;
     }
 
-    /** Lists the events. {@code gapEnd} is the end of the last time in which the {@link OutageWatch} had no view. */
     static List<PossibleLoss> listLosses(
-            RingObservation before, RingObservation after, Instant recordStart, Instant gapEnd) {
-        LossDetector detector = new LossDetector(before, after, recordStart, gapEnd);
+            RingObservation before, RingObservation after, Instant recordStart, List<OutageWatch.Gap> gaps) {
+        LossDetector detector = new LossDetector(before, after, recordStart, gaps);
         Set<String> targetsOfDroppedHints = after.toSnapshot().findTargetsOfLostHintsSince(before.toSnapshot());
         before.nodes().forEach(detector::checkDeparture);
         after.nodes().forEach((hostId, node) -> {
@@ -130,7 +130,7 @@ final class LossDetector {
             add(Cause.JOINT_OUTAGE, hostId, known, joint, countRacksIfConfined(known, startedTogether));
         }
         if (joint == 1 || overlapping.size() > joint) {
-            Cause cause = overlapping.size() > 1 && hasAnyStartedInGap(known, overlapping)
+            Cause cause = overlapping.size() > 1 && hasAnyStartedInGap(overlapping)
                     ? Cause.UNWATCHED_OUTAGE
                     : Cause.UNSEEN_OUTAGE;
             add(cause, hostId, known, overlapping.size(), countRacksIfConfined(known, overlapping));
@@ -143,10 +143,10 @@ final class LossDetector {
         }
     }
 
-    private boolean hasAnyStartedInGap(ObservedNode known, List<ObservedNode> restarted) {
-        return known.answeredAt().isBefore(gapEnd)
-                && restarted.stream()
-                        .anyMatch(node -> node.counters().orElseThrow().startMillis() <= gapEnd.toEpochMilli());
+    private boolean hasAnyStartedInGap(List<ObservedNode> restarted) {
+        return restarted.stream()
+                .map(node -> Instant.ofEpochMilli(node.counters().orElseThrow().startMillis()))
+                .anyMatch(start -> gaps.stream().anyMatch(gap -> gap.contains(start)));
     }
 
     /** Returns the number of the datacenter's racks if the outage stayed within the node's own. */

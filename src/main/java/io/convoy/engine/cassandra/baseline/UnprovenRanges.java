@@ -105,10 +105,10 @@ public final class UnprovenRanges {
                                 Map.of(),
                                 Optional.empty())));
         RingObservation next = ranges.ring.with(reading, members);
-        Instant gapEnd = notes.find(OutageWatch.KEY)
-                .map(watch -> watch.findEndOfLastGap(reading.at()))
-                .orElse(Instant.EPOCH);
-        LossDetector.listLosses(ranges.ring, next, ranges.since, gapEnd).forEach(ranges::add);
+        List<OutageWatch.Gap> gaps = notes.find(OutageWatch.KEY)
+                .map(watch -> watch.listGaps(reading.at()))
+                .orElse(List.of());
+        LossDetector.listLosses(ranges.ring, next, ranges.since, gaps).forEach(ranges::add);
         // A datacenter leaves the ring only after its own guards have seen its hints delivered.
         ranges.losses.removeIf(loss -> members.peersIn(loss.datacenter()).isEmpty());
         ranges.ring = next;

@@ -12,8 +12,14 @@ import java.util.Optional;
  * @param settled the number of undelivered hints that need no delivery, such as those that expired before the last
  *     comparison
  * @param caughtUpTo a time such that every other hint written before it has been delivered
+ * @param targetLeftAt when a node was last found to have left the ring, which discards the hints for it
  */
-record HintBacklog(long settled, long watermark, Instant watermarkAt, Optional<Instant> caughtUpTo) {
+record HintBacklog(
+        long settled,
+        long watermark,
+        Instant watermarkAt,
+        Optional<Instant> caughtUpTo,
+        Optional<Instant> targetLeftAt) {
 
     /** The longest accepted lag. It covers Cassandra's delivery cycle and the poll interval of an open gate. */
     static final Duration MAX_LAG = Duration.ofMinutes(3);
@@ -28,11 +34,22 @@ record HintBacklog(long settled, long watermark, Instant watermarkAt, Optional<I
 
     /** Returns a backlog about which only the number of settled hints is known. */
     static HintBacklog startingWith(long settled, Instant now) {
-        return new HintBacklog(settled, Long.MAX_VALUE, now, Optional.empty());
+        return new HintBacklog(settled, Long.MAX_VALUE, now, Optional.empty(), Optional.empty());
     }
 
     HintBacklog plusSettled(long hints) {
-        return new HintBacklog(settled + hints, watermark, watermarkAt, caughtUpTo);
+        return new HintBacklog(settled + hints, watermark, watermarkAt, caughtUpTo, targetLeftAt);
+    }
+
+    HintBacklog withDepartedTarget(Instant now) {
+        return new HintBacklog(settled, watermark, watermarkAt, caughtUpTo, Optional.of(now));
+    }
+
+    /** Writes off the hints for a node that has left, as soon as no others are pending. */
+    HintBacklog settleDiscarded(Reading reading) {
+        return targetLeftAt.isPresent() && !reading.isPending()
+                ? startingWith(reading.undelivered(), reading.at())
+                : this;
     }
 
     HintBacklog update(Reading reading) {
@@ -43,7 +60,8 @@ record HintBacklog(long settled, long watermark, Instant watermarkAt, Optional<I
                     reading.undelivered(),
                     reading.written(),
                     reading.at(),
-                    reading.isPending() ? caughtUpTo : Optional.of(reading.at()));
+                    reading.isPending() ? caughtUpTo : Optional.of(reading.at()),
+                    targetLeftAt);
         }
         if (outstanding == 0) {
             return withWatermark(reading, Optional.of(reading.at()));
@@ -65,6 +83,6 @@ record HintBacklog(long settled, long watermark, Instant watermarkAt, Optional<I
     }
 
     private HintBacklog withWatermark(Reading reading, Optional<Instant> newCaughtUpTo) {
-        return new HintBacklog(settled, reading.written(), reading.at(), newCaughtUpTo);
+        return new HintBacklog(settled, reading.written(), reading.at(), newCaughtUpTo, targetLeftAt);
     }
 }

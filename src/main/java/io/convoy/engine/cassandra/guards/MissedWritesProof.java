@@ -185,16 +185,21 @@ final class MissedWritesProof implements ClientGateProof {
                 .adoptBaselines(
                         cutover.comparison(), baselines, context.cluster().name());
 
-        HintBacklog backlog = known.get()
-                .backlog()
-                .plusSettled(current.countDeliveriesResetSince(reference, cutover.destination()))
-                .update(reading);
+        HintBacklog backlog =
+                known.get().backlog().plusSettled(current.countDeliveriesResetSince(reference, cutover.destination()));
+        if (!unproven.isSmallCluster()
+                && !reference.startTimes().keySet().stream().allMatch(current::hasNode)) {
+            // That node's ranges are unproven anyway. The deletion guard still counts its hints as missing.
+            backlog = backlog.withDepartedTarget(context.now());
+        }
+        backlog = backlog.settleDiscarded(reading).update(reading);
         save(new Watch(current, backlog, Optional.empty()), context);
         if (!backlog.isDelivered(context.now())) {
             Duration wait = backlog.measureWait(context.now());
             if (reading.isPending() || wait.compareTo(VANISHED_AFTER) < 0) {
                 return Optional.of(awaitDelivery(wait, cutover));
             }
+
             unproven.recordVanishedHints(cutover.origin());
             return startRecheck("Hints were written and never delivered", true, current, reading, cutover, context);
         }

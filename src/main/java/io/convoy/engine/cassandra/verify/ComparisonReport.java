@@ -295,7 +295,7 @@ record ComparisonReport(
 
     /**
      * Reports the progress so far. The Merkle trees count as the first half of the work and the row comparison as the
-     * second.
+     * second. A repair before them counts as much as either, because a step whose fraction stands still is stalled.
      */
     private Outcome createWaitingOutcome(Duration pollDelay) {
         double treesFraction = Stream.concat(
@@ -316,11 +316,13 @@ record ComparisonReport(
                 ? 1
                 : (closedParts + openPartsFraction)
                         / (closedParts + memory.openParts().size());
+        double compared = treesFraction < 1 ? treesFraction / 2 : (1 + rowsFraction) / 2;
+        double fraction = memory.scope()
+                .flatMap(ComparisonScope::repair)
+                .map(repair -> (repair.measureProgress(step, memory.trees()) + 2 * compared) / 3)
+                .orElse(compared);
         Outcome.Waiting waiting = new Outcome.Waiting(
-                Progress.of(
-                        describeProgress(treesFraction),
-                        treesFraction < 1 ? treesFraction / 2 : (1 + rowsFraction) / 2,
-                        List.of()),
+                Progress.of(describeProgress(treesFraction), fraction, List.of()),
                 memory.downSince().isEmpty() ? pollDelay : SLOW_POLL_INTERVAL);
         List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);
         return differingRows.isEmpty()

@@ -244,6 +244,9 @@ final class DatacenterComparison {
 
     void compareTrees(AdaptiveConcurrencyLimit concurrencyLimit) {
         existingKeyspaces().forEach(keyspace -> failures.addAll(findMissingReplicas(keyspace, datacenters())));
+        if (!areReplicasRepaired()) {
+            return;
+        }
         Map<String, RepairLedger> ledgers = treeComparisons.stream()
                 .filter(comparison -> !comparison.isCompleteIn(trees))
                 .limit(MAX_CONCURRENT_KEYSPACES)
@@ -253,9 +256,8 @@ final class DatacenterComparison {
                 ? 1
                 : concurrencyLimit.concurrency() * Math.max(1, nodeCount / NODES_PER_COMMAND);
         ComparisonMemory state = toMemory();
-        boolean canStartCommands = areReplicasRepaired()
-                && state.countUnfinishedParts() < MAX_UNFINISHED_PARTS
-                && !state.hasReachedDifferenceLimit();
+        boolean canStartCommands =
+                state.countUnfinishedParts() < MAX_UNFINISHED_PARTS && !state.hasReachedDifferenceLimit();
         if (canStartCommands) {
             openScans();
         }

@@ -177,6 +177,15 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
         return planner.keyspace().name() + KEY_SUFFIX;
     }
 
+    double measureProgress(VerifyDatacenter step, Map<String, KeyspaceRepairProgress> progress) {
+        return step.keyspaces().stream()
+                .mapToDouble(keyspace -> Optional.ofNullable(progress.get(keyspace + KEY_SUFFIX))
+                        .map(KeyspaceRepairProgress::fractionDone)
+                        .orElse(0.0))
+                .average()
+                .orElse(1);
+    }
+
     Optional<String> describeProgress(VerifyDatacenter step, Map<String, KeyspaceRepairProgress> progress) {
         return step.keyspaces().stream()
                 .flatMap(keyspace -> Stream.ofNullable(progress.get(keyspace + KEY_SUFFIX))

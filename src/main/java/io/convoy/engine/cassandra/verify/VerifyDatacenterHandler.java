@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
@@ -20,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +44,7 @@ import java.util.stream.Stream;
 @Singleton
 public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacenter, ComparisonMemory> {
 
+    private static final String TABLE_PREFIX = "table:";
     private static final Duration POLL_BUDGET = Duration.ofSeconds(3);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
@@ -94,7 +98,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
             comparison.repairReplicas(
                     isCountShown ? concurrencyLimit.concurrency() : 0,
                     context.streams(),
-                    table -> isWaived(context, table));
+                    listWaivedTables(context)::contains);
         }
         comparison.reconcilePartitions(concurrencyLimit.concurrency(), context.notes(), context.streams(), trust);
         comparison.skipWaivedRanges(context);
@@ -153,8 +157,19 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 CassandraCode.TABLES_UNCOMPARABLE, context, summary, report.listUncomparableTables(), RETRY_INTERVAL);
     }
 
+    /** Reads the waivers at once, because a query for each table would be repeated in every poll. */
+    private static Set<String> listWaivedTables(StepContext context) {
+        return Stream.concat(
+                        Waiver.listIn(context.notes()).stream()
+                                .map(waiver -> waiver.objection().name()),
+                        context.cluster().target().stream().flatMap(target -> target.waivers().keySet().stream()))
+                .filter(name -> name.startsWith(TABLE_PREFIX))
+                .map(name -> name.substring(TABLE_PREFIX.length()))
+                .collect(Collectors.toSet());
+    }
+
     private static boolean isWaived(StepContext context, String table) {
-        return StepObjections.isWaived(context, "table:" + table);
+        return StepObjections.isWaived(context, TABLE_PREFIX + table);
     }
 
     private static Stream<String> describeWaivedTables(StepContext context, DatacenterComparison comparison) {

@@ -18,6 +18,7 @@ import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.GuardedStep;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
@@ -27,6 +28,7 @@ import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -192,6 +194,21 @@ class RepeatedComparisonTest {
         ring.oldNode.writes++;
 
         assertThat(withdraw()).containsExactly("repair of " + NEW + "," + OLD, EVERY_TABLE);
+    }
+
+    @Test
+    void aRepairLeavesOutWaivedTablesAndNamesThoseWithShortLivedTombstones() {
+        ring.furtherTables.put("sessions", 3_600);
+        ring.oldNode.lostHints = 1;
+        Waiver.save(
+                run.nextContext().notes(),
+                new Waiver(StepObjection.waivable("table", "shop.locks", ""), "damaged", "ann", Instant.EPOCH));
+
+        assertThat(access.pollComparison(AGAIN, run.nextContext()).toString())
+                .contains("deleted rows of shop.sessions");
+        assertThat(ring.repairs).isNotEmpty().allSatisfy(options -> assertThat(
+                        String.valueOf(options.get("columnFamilies")).split(","))
+                .containsExactlyInAnyOrder("rows", "sessions"));
     }
 
     @Test
