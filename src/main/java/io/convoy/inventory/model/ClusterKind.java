@@ -17,6 +17,14 @@ public enum ClusterKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns the port on which the software serves clients unless it is configured otherwise. */
+    public int defaultPort() {
+        return switch (this) {
+            case CASSANDRA -> 9042;
+            case KAFKA -> 9092;
+        };
+    }
+
     /** Returns the strategy of a target that Convoy generates, unless the operator chooses one. */
     public String defaultStrategy() {
         return switch (this) {

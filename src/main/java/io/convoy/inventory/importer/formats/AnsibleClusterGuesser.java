@@ -10,6 +10,7 @@ import io.convoy.inventory.model.Quoted;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,8 @@ final class AnsibleClusterGuesser {
     private static final String REASON = "inferred from a host group's name";
     private static final Pattern DATACENTER = Pattern.compile("(?i)(?:^|[_-])((?:dc|datacenter)[_-]?\\d+)(?:$|[_-])");
 
+    private static final Pattern NUMBERED_NODE = Pattern.compile("(?i)(?!.*(cluster|ring)[_-]?\\d+$).*(\\d|[_-][a-z])");
+
     /** How a group that names a cluster is divided: the smaller group of each of its hosts, or an empty string for none. */
     private record Division(SourceLocation location, Set<String> parts) {}
 
@@ -32,6 +35,7 @@ final class AnsibleClusterGuesser {
     private final Map<String, AnsibleGroup> groups;
     private final Map<List<String>, String> clusterNames = new HashMap<>();
     private final Map<AnsibleGroup, ClusterIdentity> identities = new HashMap<>();
+    private final Map<AnsibleGroup, Set<String>> hostsByGroup = new HashMap<>();
     private final Map<AnsibleGroup, Division> divisions = new LinkedHashMap<>();
 
     AnsibleClusterGuesser(FactCollector collector, Map<String, AnsibleGroup> groups) {
@@ -58,23 +62,53 @@ final class AnsibleClusterGuesser {
                 || candidates.isEmpty()) {
             return;
         }
-        Set<AnsibleGroup> ancestors = candidates.stream()
+        List<AnsibleGroup> clusters = candidates.stream()
+                .map(group -> findParentOfNode(group)
+                        .filter(parent -> listHosts(parent).size() > 1)
+                        .orElse(group))
+                .distinct()
+                .toList();
+        Set<AnsibleGroup> ancestors = clusters.stream()
                 .flatMap(group -> group.listLineage().stream().skip(1))
                 .collect(Collectors.toSet());
-        List<AnsibleGroup> ranked = candidates.stream()
+        List<AnsibleGroup> ranked = clusters.stream()
                 .sorted(Comparator.comparing((AnsibleGroup group) -> !group.isListedInMapping())
                         .thenComparing(ancestors::contains)
-                        .thenComparing(group -> -group.hosts().size())
+                        .thenComparing(group -> -listHosts(group).size())
                         .thenComparing(AnsibleGroup::name))
                 .toList();
         AnsibleGroup chosen = ranked.get(0);
         collector.guessValue(
                 row, Column.CLUSTER, guessClusterName(chosen, row.getText(Column.KIND), !isController), REASON);
-        row.withIdentity(identities.computeIfAbsent(chosen, AnsibleClusterGuesser::identify));
+        row.withIdentity(identities.computeIfAbsent(chosen, this::identify));
         divisions
                 .computeIfAbsent(chosen, group -> new Division(host.location(), new TreeSet<>()))
                 .parts()
                 .add(findPart(ranked, row));
+    }
+
+    /** Finds the cluster of a group such as {@code kafka_1}, which only holds one node. */
+    private static Optional<AnsibleGroup> findParentOfNode(AnsibleGroup group) {
+        return group.hosts().size() == 1
+                        && !group.isListedInMapping()
+                        && NUMBERED_NODE.matcher(group.name()).matches()
+                ? group.listLineage().stream()
+                        .skip(1)
+                        .filter(parent ->
+                                !parent.kinds().isEmpty() && parent.kinds().containsAll(group.kinds()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** Returns the group's own hosts, and those of its children that hold one node each. */
+    private Set<String> listHosts(AnsibleGroup group) {
+        if (hostsByGroup.isEmpty()) {
+            groups.values().forEach(other -> Stream.concat(Stream.of(other), findParentOfNode(other).stream())
+                    .forEach(owner -> hostsByGroup
+                            .computeIfAbsent(owner, key -> new LinkedHashSet<>())
+                            .addAll(other.hosts())));
+        }
+        return hostsByGroup.getOrDefault(group, group.hosts());
     }
 
     /** Reports each group whose hosts are all in smaller groups too, because either the group or each of its parts may be a cluster. */
@@ -110,10 +144,10 @@ final class AnsibleClusterGuesser {
     }
 
     /** Tells groups of one name in different inventories apart by their hosts. */
-    private static ClusterIdentity identify(AnsibleGroup group) {
+    private ClusterIdentity identify(AnsibleGroup group) {
         return ClusterIdentity.of(
                 "first host of " + Quoted.of(group.name()),
-                group.hosts().stream().map(host -> group.name() + "/" + host).toList());
+                listHosts(group).stream().map(host -> group.name() + "/" + host).toList());
     }
 
     private String guessClusterName(AnsibleGroup group, String kind, boolean isBroker) {

@@ -9,10 +9,12 @@ import io.convoy.inventory.importer.syntax.SourceItem.Mapping;
 import io.convoy.inventory.importer.syntax.SourceItem.Scalar;
 import io.convoy.inventory.importer.syntax.SourceItem.Sequence;
 import io.convoy.inventory.importer.syntax.SourceLocation;
+import io.convoy.inventory.model.ClusterKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Builds the {@code access} and {@code metadata} sections of one cluster's inventory entry from imported rows. Each row
@@ -24,6 +26,10 @@ final class AccessAssembler {
     private static final int MAX_CONTACT_POINTS = 6;
 
     private static final int MAX_ZOOKEEPER_SERVERS = 20;
+    private static final int ZOOKEEPER_PORT = 2181;
+
+    /** A host without a port. It needs a dot, a hyphen or a digit, so that a remark such as "see wiki" is still refused. */
+    private static final Pattern HOST = Pattern.compile("(?=.*[.\\d-])(?!\\d+$)[\\w.-]+|\\[[\\p{XDigit}:]+]");
 
     /** The Kafka metadata mode (ZooKeeper or KRaft) and the ZooKeeper chroot, merged from the imported rows. */
     private final MergedFacts metadata;
@@ -31,8 +37,8 @@ final class AccessAssembler {
     private final MergedFacts login;
     private final ImportNotes notes;
 
-    private final Map<String, SourceItem> contactPoints = new LinkedHashMap<>();
-    private final Map<String, SourceItem> zooKeeperServers = new LinkedHashMap<>();
+    private final Map<String, Scalar> contactPoints = new LinkedHashMap<>();
+    private final Map<String, Scalar> zooKeeperServers = new LinkedHashMap<>();
 
     private final Map<String, Entry> kubernetes = new LinkedHashMap<>();
     /** Where each datacenter runs on Kubernetes and on what storage, by the datacenter's name. */
@@ -73,7 +79,7 @@ final class AccessAssembler {
      * Splits one imported value ({@code fact}) into addresses and adds the new ones, each with the value's location in
      * the file.
      */
-    private static void collectAddresses(Scalar fact, Map<String, SourceItem> addresses, int maxAddresses) {
+    private static void collectAddresses(Scalar fact, Map<String, Scalar> addresses, int maxAddresses) {
         for (String address : List.of(fact.text().split("[,;\\s]+"))) {
             if (addresses.size() < maxAddresses && !address.isEmpty()) {
                 addresses.putIfAbsent(address, new Scalar(fact.place(), address));
@@ -81,10 +87,10 @@ final class AccessAssembler {
         }
     }
 
-    Optional<SourceItem> buildAccess(SourceLocation location) {
+    Optional<SourceItem> buildAccess(SourceLocation location, ClusterKind kind) {
         Map<String, Entry> entries = new LinkedHashMap<>(login.entries());
         if (!contactPoints.isEmpty()) {
-            entries.put("contactPoints", toListEntry(location, contactPoints));
+            entries.put("contactPoints", toListEntry(location, contactPoints, kind.defaultPort()));
         }
         if (!kubernetes.isEmpty()) {
             Map<String, Entry> keys = new LinkedHashMap<>(kubernetes);
@@ -111,13 +117,22 @@ final class AccessAssembler {
     Optional<SourceItem> buildMetadata(SourceLocation location) {
         Map<String, Entry> entries = new LinkedHashMap<>(metadata.entries());
         if (!zooKeeperServers.isEmpty()) {
-            entries.put("servers", toListEntry(location, zooKeeperServers));
+            entries.put("servers", toListEntry(location, zooKeeperServers, ZOOKEEPER_PORT));
             entries.putIfAbsent("mode", new Entry(location, new Scalar(location, "zookeeper")));
         }
         return entries.isEmpty() ? Optional.empty() : Optional.of(new Mapping(location, entries, Map.of()));
     }
 
-    private static Entry toListEntry(SourceLocation location, Map<String, SourceItem> items) {
-        return new Entry(location, new Sequence(location, List.copyOf(items.values())));
+    private Entry toListEntry(SourceLocation location, Map<String, Scalar> addresses, int defaultPort) {
+        Map<String, SourceItem> endpoints = new LinkedHashMap<>();
+        addresses.forEach((text, cell) -> {
+            String endpoint = text;
+            if (HOST.matcher(text).matches()) {
+                notes.addGuess(cell.place(), "addresses without a port get " + defaultPort);
+                endpoint += ":" + defaultPort;
+            }
+            endpoints.putIfAbsent(endpoint, new Scalar(cell.place(), endpoint));
+        });
+        return new Entry(location, new Sequence(location, List.copyOf(endpoints.values())));
     }
 }

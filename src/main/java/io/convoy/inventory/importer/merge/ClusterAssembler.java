@@ -7,6 +7,7 @@ import io.convoy.inventory.importer.syntax.SourceItem.Mapping;
 import io.convoy.inventory.importer.syntax.SourceItem.Scalar;
 import io.convoy.inventory.importer.syntax.SourceItem.Sequence;
 import io.convoy.inventory.importer.syntax.SourceLocation;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Quoted;
 import io.convoy.inventory.targets.TargetField;
 import java.util.LinkedHashMap;
@@ -228,7 +229,9 @@ final class ClusterAssembler {
         allLabels.putAll(targetAssembler.buildLabels());
         putEntry(entries, "labels", new Mapping(location, allLabels, Map.of()));
         putEntry(entries, "datacenters", new Sequence(location, datacenters.buildTrees(fromTable)));
-        accessAssembler.buildAccess(location).ifPresent(access -> putEntry(entries, "access", access));
+        accessAssembler
+                .buildAccess(location, kind().equals("kafka") ? ClusterKind.KAFKA : ClusterKind.CASSANDRA)
+                .ifPresent(access -> putEntry(entries, "access", access));
         if (!fromTable && !entries.containsKey("access")) {
             problems.notes()
                     .addQuestion(

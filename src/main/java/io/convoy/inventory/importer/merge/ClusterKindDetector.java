@@ -1,14 +1,23 @@
 package io.convoy.inventory.importer.merge;
 
+import io.convoy.common.base.NearestWord;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the product that a table names in its {@code kind} column. */
 public final class ClusterKindDetector {
 
+    private static final String NEITHER = "is neither Cassandra nor Kafka";
     private static final Pattern KIND_WORD = Pattern.compile("(?i)(?<![a-z])(cassandra|kafka)(?![a-z])");
+
+    /** Words that may stand for Cassandra or Kafka. A row with such a kind is refused, because skipping it would lose nodes. */
+    private static final Pattern RELATED_WORD =
+            Pattern.compile("(?i)cas|kaf|ssandra|confluent|strimzi|msk|kraft|broker|controller|seed|node");
+
+    private static final Pattern PRODUCT_NAME = Pattern.compile("\\p{L}[\\p{L}\\d ._-]{1,63}");
 
     private ClusterKindDetector() {}
 
@@ -39,7 +48,14 @@ public final class ClusterKindDetector {
     public static Optional<String> describeOtherSoftware(String text) {
         return OtherProduct.findIn(text)
                 .map(OtherProduct::describe)
-                .or(() -> NameMeaning.of(text).exclusion().map(reason -> "is neither Cassandra nor Kafka"));
+                .or(() -> NameMeaning.of(text).exclusion().map(reason -> NEITHER))
+                .or(() -> isUnrelatedProduct(text) ? Optional.of(NEITHER) : Optional.empty());
+    }
+
+    private static boolean isUnrelatedProduct(String text) {
+        return PRODUCT_NAME.matcher(text).matches()
+                && !RELATED_WORD.matcher(text).find()
+                && Stream.of("cassandra", "kafka").allMatch(kind -> NearestWord.editDistance(text, kind) > 2);
     }
 
     /** Returns whether the cell, or the mapping's default for an empty one, names Kafka. */

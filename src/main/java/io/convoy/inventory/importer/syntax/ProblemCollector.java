@@ -127,7 +127,8 @@ public final class ProblemCollector {
     }
 
     public Refusal toRefusal() {
-        List<Problem> sorted = new ArrayList<>(listedProblems);
+        List<Problem> sorted = new ArrayList<>(RepeatedProblems.collapse(
+                listedProblems.stream().sorted(BY_POSITION).toList()));
         sorted.sort(BY_POSITION);
         String countText = Plurals.format(sorted.size(), "problem");
         String truncationHint = listedProblems.size() == MAX_LISTED ? ", and perhaps more after them" : "";

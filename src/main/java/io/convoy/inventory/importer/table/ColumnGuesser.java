@@ -50,6 +50,8 @@ final class ColumnGuesser {
 
     private static final Pattern SIZE_HEADER = Pattern.compile("(?i)data[ _(\\[]+[kmgtp]i?b[)\\]]?");
 
+    private static final Pattern CONTACT_POINTS_HEADER =
+            Pattern.compile("(?i)(?<![a-z])(seeds?|bootstrap|endpoints?|contact[ _-]?points?)(?![a-z])");
     private static final int MAX_LENGTH = 128;
 
     private ColumnGuesser() {}
@@ -75,6 +77,12 @@ final class ColumnGuesser {
     }
 
     static Optional<Column> guessColumn(String header, List<String> cells, Set<Column> assignedColumns) {
+        // A column "Seed" with yes and no marks hosts instead of naming them.
+        if (CONTACT_POINTS_HEADER.matcher(header).find()
+                && !assignedColumns.contains(Column.CONTACT_POINTS)
+                && cells.stream().anyMatch(cell -> cell.contains(".") || cell.contains(":") || cell.indexOf('-') > 0)) {
+            return Optional.of(Column.CONTACT_POINTS);
+        }
         return Column.findByHeader(SIZE_HEADER.matcher(header).matches() ? Column.DATA_SIZE.header() : header)
                 .filter(column -> !assignedColumns.contains(column))
                 .or(() -> listUnassigned(assignedColumns).stream()

@@ -82,14 +82,19 @@ class FileLimitsTest {
 
         List<String> problems = TestFiles.listProblems(bomb.toString(), ImportFormat.YAML);
 
-        assertThat(problems).contains("2:10  '*a0' is an alias: write the value out, or put it into 'defaults'");
-        assertThat(problems).hasSize(60 + 59 * 4);
+        assertThat(problems)
+                .hasSize(2)
+                .last()
+                .asString()
+                .startsWith("2:10  '*a0' is an alias: write the value out, or put it into 'defaults'");
     }
 
     @Test
     void theProblemListIsLimitedForAFileFullOfMistakes() {
         String file = "apiVersion: convoy/v1\nkind: Inventory\nfleet: acme\nclusters:\n" + "  - {x: 1}\n".repeat(5000);
 
-        assertThat(TestFiles.listProblems(file, ImportFormat.YAML)).hasSize(ProblemCollector.MAX_LISTED);
+        assertThat(TestFiles.listProblems(file, ImportFormat.YAML))
+                .hasSize(4)
+                .allMatch(problem -> problem.endsWith("and " + (ProblemCollector.MAX_LISTED / 4 - 21) + " more)"));
     }
 }
