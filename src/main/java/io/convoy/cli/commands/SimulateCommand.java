@@ -19,6 +19,7 @@ import io.convoy.program.simulation.forecast.MonteCarloForecast;
 import io.convoy.program.simulation.forecast.ProgramPatcher;
 import io.convoy.program.simulation.forecast.ProgramProposer;
 import io.convoy.program.simulation.forecast.ProposalOptions;
+import io.convoy.program.simulation.forecast.WaveLabelWarnings;
 import io.convoy.program.simulation.run.RandomnessModel;
 import io.convoy.program.simulation.run.Scenario;
 import io.convoy.program.simulation.run.Simulator;
@@ -114,7 +115,10 @@ final class SimulateCommand implements Callable<Integer> {
         }
         Fleet fleet = readFleet();
         if (propose) {
-            out.print(ProgramSerializer.toYaml(proposeProgram(fleet)));
+            Program proposal = proposeProgram(fleet);
+            out.print(WaveLabelWarnings.toYamlComments(
+                    WaveLabelWarnings.list(proposal, toSubjects(fleet, DurationModel.DEFAULT))));
+            out.print(ProgramSerializer.toYaml(proposal));
             out.flush();
             return 0;
         }

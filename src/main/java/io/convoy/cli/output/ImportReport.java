@@ -39,6 +39,7 @@ public final class ImportReport {
             session.printList(response, CHANGE_COLUMNS);
         } else {
             session.printWarnings(SourceReport.listCaveats(result.guessed(), result.left()));
+            session.printWarnings(result.questions());
             if (result.dryRun()) {
                 session.printWarnings(result.newLogins());
             }
@@ -93,7 +94,7 @@ public final class ImportReport {
             printClusters(" ", result.missing(), result.facts());
         }
         SourceReport.describeOmissions(result.left()).forEach(out::println);
-        result.questions().forEach(question -> out.println("Missing information: " + question));
+        result.questions().forEach(question -> out.println("To check: " + question));
         if (result.dryRun()) {
             result.newLogins().forEach(out::println);
         }

@@ -85,4 +85,9 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
                 ? (long) amount + UNITS[unit]
                 : String.format(Locale.ROOT, "%.1f%s", amount, UNITS[unit]);
     }
+
+    /** Returns the exact size, in whole GiB if possible, as disks are ordered. */
+    public String toDiskString() {
+        return bytes % (1L << 30) == 0 ? (bytes >> 30) + "GiB" : toExactString();
+    }
 }

@@ -60,6 +60,22 @@ public record Sql(DataSource database) {
         }
     }
 
+    /** Executes a statement once for each list of parameters, in one batch. */
+    public void executeBatch(String sql, List<List<Object>> rows) {
+        try (Connection connection = database.getConnection();
+                PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (List<Object> row : rows) {
+                for (int index = 0; index < row.size(); index++) {
+                    statement.setObject(index + 1, row.get(index));
+                }
+                statement.addBatch();
+            }
+            statement.executeBatch();
+        } catch (SQLException e) {
+            throw new IllegalStateException("Convoy's database cannot be written", e);
+        }
+    }
+
     public static Optional<Instant> readInstant(ResultSet row, String column) throws SQLException {
         return Optional.ofNullable(row.getObject(column, OffsetDateTime.class)).map(OffsetDateTime::toInstant);
     }

@@ -304,6 +304,7 @@ final class ClusterSerializer {
         tree.put("name", targetDatacenter.datacenter().name());
         targetDatacenter.replaces().ifPresent(replaced -> tree.put("replaces", replaced));
         tree.putAll(serializeDatacenter(targetDatacenter.datacenter()));
+        targetDatacenter.diskSize().ifPresent(size -> tree.put("diskSize", size.toExactString()));
         return tree;
     }
 

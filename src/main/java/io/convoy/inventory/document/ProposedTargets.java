@@ -14,7 +14,9 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.SimulatedClusters;
+import io.convoy.inventory.model.ValueSyntax;
 import io.convoy.inventory.targets.NewDatacenters;
+import io.convoy.inventory.targets.TargetDoubts;
 import io.convoy.inventory.targets.TargetField;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -128,12 +130,19 @@ public record ProposedTargets(Optional<Destination> destination, String strategy
     }
 
     private void addTarget(ObjectNode entry, Cluster cluster, Destination place) {
+        if (!TargetDoubts.list(
+                        cluster,
+                        source -> TargetField.PROVIDER.parse(place.provider()),
+                        (provider, region) -> region.equalsIgnoreCase(place.region()))
+                .isEmpty()) {
+            return;
+        }
         NewDatacenters builder = new NewDatacenters(cluster);
         List<TargetDatacenter> datacenters = new ArrayList<>();
         for (Datacenter source : cluster.datacenters()) {
             Map<TargetField, String> values = TargetField.readDatacenterValues(cluster.labels(), source);
             values.putIfAbsent(TargetField.PROVIDER, TargetField.PROVIDER.parse(place.provider()));
-            values.putIfAbsent(TargetField.REGION, TargetField.REGION.parse(place.region()));
+            values.putIfAbsent(TargetField.REGION, ValueSyntax.toLowerCaseIdentifier(place.region()));
             if (!TargetField.STAY.equals(values.get(TargetField.REGION))) {
                 datacenters.add(
                         new TargetDatacenter(builder.createSuccessor(source, values), Optional.of(source.name())));

@@ -9,12 +9,14 @@ import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.Quoted;
 import io.convoy.inventory.targets.NewDatacenters;
+import io.convoy.inventory.targets.TargetDoubts;
 import io.convoy.inventory.targets.TargetField;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -71,9 +73,11 @@ public final class TargetEdits {
             for (TargetDatacenter planned : target.datacenters()) {
                 Map<TargetField, String> values =
                         TargetField.readDatacenterValues(labels, cluster.findSourceOf(planned));
+                if (hasDoubtfulRegion(cluster, cluster.findSourceOf(planned), planned.datacenter())) {
+                    values.keySet().removeAll(Set.of(TargetField.PROVIDER, TargetField.REGION));
+                }
                 if (!TargetField.STAY.equals(values.get(TargetField.REGION))) {
-                    revised.add(new TargetDatacenter(
-                            new NewDatacenters(cluster).revise(planned.datacenter(), values), planned.replaces()));
+                    revised.add(planned.resize(new NewDatacenters(cluster).revise(planned.datacenter(), values)));
                 }
             }
             revised.addAll(createMissingSuccessors(cluster, target, labels));
@@ -94,10 +98,18 @@ public final class TargetEdits {
                 .filter(source -> !covered.isEmpty() && !covered.contains(source))
                 .filter(source -> !labels.getOrDefault(TargetField.REGION.labelFor(source.name()), TargetField.STAY)
                         .equals(TargetField.STAY))
+                .filter(source ->
+                        TargetField.readDatacenterValues(labels, source).containsKey(TargetField.REGION)
+                                && !hasDoubtfulRegion(cluster, source, source))
                 .map(source -> new TargetDatacenter(
                         builder.createSuccessor(source, TargetField.readDatacenterValues(cluster.labels(), source)),
                         Optional.of(source.name())))
                 .toList();
+    }
+
+    private static boolean hasDoubtfulRegion(Cluster cluster, Datacenter source, Datacenter base) {
+        return TargetDoubts.findRegionDoubt(cluster.labels(), source, base.provider(), (provider, region) -> false)
+                .isPresent();
     }
 
     private static TargetField requireField(Cluster cluster, String label, String key) {

@@ -141,4 +141,12 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
                 cassandra -> new CassandraCluster(profile(), datacenters, access(), target),
                 kafka -> new KafkaCluster(profile(), datacenters, access(), target, kafka.metadata()));
     }
+
+    /** Finds the first new datacenter that gets the data of this current one. */
+    default Optional<MigrationTarget.TargetDatacenter> findSuccessorOf(String source) {
+        return target().stream()
+                .flatMap(target -> target.datacenters().stream())
+                .filter(planned -> findSourceOf(planned).name().equals(source))
+                .findFirst();
+    }
 }

@@ -68,6 +68,13 @@ public record CountedNodes(List<Group> groups) implements NodeLayout {
     }
 
     @Override
+    public int smallestRackSize() {
+        Map<String, Integer> sizes = new HashMap<>();
+        groups.forEach(group -> sizes.merge(group.rack(), group.nodes(), Integer::sum));
+        return Collections.min(sizes.values());
+    }
+
+    @Override
     public List<String> racks() {
         return groups.stream().map(Group::rack).distinct().toList();
     }

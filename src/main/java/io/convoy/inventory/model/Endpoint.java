@@ -11,11 +11,10 @@ import java.util.stream.Collectors;
 /** A host and a TCP port, written {@code 10.2.0.1:9042}, {@code db.example.com:9042} or {@code [2001:db8::1]:9042}. */
 public record Endpoint(String host, int port) {
 
-    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,252}[A-Za-z0-9])?");
     private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*(%[A-Za-z0-9._-]+)?");
     private static final Pattern SYNTAX = Pattern.compile("(?:\\[([^\\[\\]]+)]|([^:\\[\\]]+)):(\\d{1,5})");
     private static final int MAX_PORT = 65_535;
-    private static final int MAX_IPV4_LENGTH = 15;
+    private static final int MAX_HOST_LENGTH = 254;
     private static final int IPV6_GROUPS = 8;
 
     public Endpoint {
@@ -38,24 +37,13 @@ public record Endpoint(String host, int port) {
      * Cassandra, uses.
      */
     public static String normalizeHost(String text) {
-        if (isNumeric(text) || HOST.matcher(text).matches()) {
+        if (ValueSyntax.isName(text, MAX_HOST_LENGTH)) {
             return text;
         }
         if (!IPV6.matcher(text).matches()) {
             throw new IllegalArgumentException(quoteSafely(text) + " is neither an IP address nor a host name");
         }
         return text.indexOf('.') < 0 && text.indexOf('%') < 0 ? expandIpv6(text.toLowerCase(Locale.ROOT)) : text;
-    }
-
-    /** Recognises an IPv4 address without a regular expression, because each reading of a ring validates all its members. */
-    private static boolean isNumeric(String text) {
-        int length = text.length();
-        boolean isNumeric = length > 0 && length <= MAX_IPV4_LENGTH;
-        for (int index = 0; isNumeric && index < length; index++) {
-            char character = text.charAt(index);
-            isNumeric = (character >= '0' && character <= '9') || (character == '.' && index > 0 && index < length - 1);
-        }
-        return isNumeric;
     }
 
     private static String expandIpv6(String ipv6) {

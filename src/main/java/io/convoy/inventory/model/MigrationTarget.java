@@ -198,7 +198,27 @@ public record MigrationTarget(
     }
 
     /** A datacenter to be created, with the name of the current datacenter that it replaces, if any. */
-    public record TargetDatacenter(Datacenter datacenter, Optional<String> replaces) {}
+    public record TargetDatacenter(Datacenter datacenter, Optional<String> replaces, Optional<ByteSize> diskSize) {
+
+        /** Creates a datacenter that orders no attached data disks. */
+        public TargetDatacenter(Datacenter datacenter, Optional<String> replaces) {
+            this(datacenter, replaces, Optional.empty());
+        }
+
+        public TargetDatacenter withDatacenter(Datacenter changed) {
+            return new TargetDatacenter(changed, replaces, diskSize);
+        }
+
+        /** Replaces the nodes. Fewer nodes get larger disks, in whole GiB, so that the data still fits. */
+        public TargetDatacenter resize(Datacenter changed) {
+            double factor = (double) datacenter.nodeCount() / changed.nodeCount();
+            return new TargetDatacenter(
+                    changed,
+                    replaces,
+                    diskSize.map(size ->
+                            factor <= 1 ? size : new ByteSize((long) Math.ceil(size.bytes() * factor / 0x1p30) << 30)));
+        }
+    }
 
     /**
      * Defines who confirms that the clients have been switched to the new nodes: the webhook if there is one, or else

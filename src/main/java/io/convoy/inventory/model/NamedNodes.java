@@ -1,8 +1,10 @@
 package io.convoy.inventory.model;
 
 import io.convoy.common.base.ClusterName;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A node layout that lists each node by name. */
@@ -23,6 +25,13 @@ public record NamedNodes(List<Node> nodes) implements NodeLayout {
     @Override
     public List<Node> nodes(ClusterName cluster, String datacenter) {
         return nodes;
+    }
+
+    @Override
+    public int smallestRackSize() {
+        return Collections.min(nodes.stream()
+                .collect(Collectors.toMap(Node::rack, node -> 1, Integer::sum))
+                .values());
     }
 
     @Override

@@ -9,6 +9,8 @@ public sealed interface NodeLayout permits CountedNodes, NamedNodes {
 
     int nodeCount();
 
+    int smallestRackSize();
+
     List<Node> nodes(ClusterName cluster, String datacenter);
 
     List<String> racks();

@@ -82,8 +82,7 @@ public final class SimulatedClusters {
         return new MigrationTarget(
                 STRATEGY,
                 datacenters.stream()
-                        .map(planned ->
-                                new TargetDatacenter(withoutAddresses(planned.datacenter()), planned.replaces()))
+                        .map(planned -> planned.withDatacenter(withoutAddresses(planned.datacenter())))
                         .toList(),
                 Optional.empty());
     }

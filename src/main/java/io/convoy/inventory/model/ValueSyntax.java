@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 public final class ValueSyntax {
 
-    private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,126}[A-Za-z0-9])?");
+    private static final int MAX_IDENTIFIER_LENGTH = 128;
     private static final Pattern LOWER_CASE_IDENTIFIER = Pattern.compile("[a-z0-9]([a-z0-9._-]{0,126}[a-z0-9])?");
     private static final Pattern VERSION = Pattern.compile("\\d{1,4}(\\.\\d{1,4}){1,3}([-~+.][A-Za-z0-9.~+-]{1,40})?");
 
@@ -22,7 +22,24 @@ public final class ValueSyntax {
 
     /** Validates the name of a datacenter, rack, node, machine type, tier or strategy. */
     public static String requireIdentifier(String text) {
-        return requireMatch(IDENTIFIER, text, "letters, digits and '.', '_', '-' inside, at most 128 characters");
+        if (!isName(text, MAX_IDENTIFIER_LENGTH)) {
+            throw syntaxError(text, "letters, digits and '.', '_', '-' inside, at most 128 characters");
+        }
+        return text;
+    }
+
+    /** Checks for letters and digits, with '.', '_' and '-' inside. A regular expression is too slow for every node of a fleet. */
+    static boolean isName(String text, int maxLength) {
+        int length = text.length();
+        boolean isName = length > 0 && length <= maxLength;
+        for (int index = 0; isName && index < length; index++) {
+            char character = text.charAt(index);
+            isName = (character >= 'a' && character <= 'z')
+                    || (character >= '0' && character <= '9')
+                    || (character >= 'A' && character <= 'Z')
+                    || ((character == '-' || character == '.' || character == '_') && index > 0 && index < length - 1);
+        }
+        return isName;
     }
 
     /**

@@ -16,6 +16,9 @@ public interface ClusterResolver {
     /** Provides the resolver of the stored rules. */
     interface Source {
         ClusterResolver loadResolver();
+
+        /** Returns a token that changes with the rules, and with the approvals that they respect. */
+        String readRevision();
     }
 
     /** Returns the rules that this resolver applies. */

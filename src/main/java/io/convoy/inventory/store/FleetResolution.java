@@ -57,14 +57,15 @@ class FleetResolution {
                 .collect(Collectors.toMap(ResolvedCluster::name, cluster -> cluster));
     }
 
-    ResolvedFleet resolve(Fleet own, ClusterResolver resolver) {
-        Map<ClusterName, ResolvedCluster> stored = findStored(own);
+    ResolvedFleet resolve(Fleet own, Map<ClusterName, ResolvedCluster> stored, ClusterResolver resolver) {
+        Set<ClusterName> inUse = listClustersInUse();
         Set<ClusterName> moved = migratedClusters.listMigratedNames();
         List<ResolvedCluster> resolved = own.clusters().stream()
                 .map(cluster -> resolveCluster(
                         cluster,
                         Optional.ofNullable(stored.get(cluster.name())),
                         moved.contains(cluster.name()),
+                        inUse.contains(cluster.name()),
                         resolver))
                 .toList();
         ReconciledFleet reconciled = migratedClusters.reconcileStaleImport(
@@ -82,7 +83,11 @@ class FleetResolution {
     }
 
     private ResolvedCluster resolveCluster(
-            Cluster own, Optional<ResolvedCluster> stored, boolean hasMoved, ClusterResolver resolver) {
+            Cluster own,
+            Optional<ResolvedCluster> stored,
+            boolean hasMoved,
+            boolean isInUse,
+            ClusterResolver resolver) {
         // The migration has stored the access of the new side, to which a rule for the old side must add nothing.
         if (hasMoved
                 && own.target().isEmpty()
@@ -99,8 +104,7 @@ class FleetResolution {
                         resolved.notes())
                 : resolved;
         return stored.filter(before -> before.isAffectedByRules() || fresh.isAffectedByRules())
-                .filter(before -> !hasSameSections(before.effective(), fresh.effective())
-                        && findUsage(own.name()).isPresent())
+                .filter(before -> isInUse && !hasSameSections(before.effective(), fresh.effective()))
                 .map(before -> withholdRules(before, fresh))
                 .orElse(fresh);
     }
@@ -118,6 +122,12 @@ class FleetResolution {
         return first.access().equals(second.access())
                 && first.target().equals(second.target())
                 && first.findMetadata().equals(second.findMetadata());
+    }
+
+    Set<ClusterName> listClustersInUse() {
+        return usageChecks.stream()
+                .flatMap(usageCheck -> usageCheck.listClustersInUse().stream())
+                .collect(Collectors.toSet());
     }
 
     Optional<String> findUsage(ClusterName cluster) {

@@ -39,9 +39,11 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
     private static final String WRITE_LOCK_KEY = "hashtextextended('inventory', 0)";
 
     private final EnvironmentExits exits;
+    private final InventoryStore inventory;
     private final Clock clock;
 
-    FleetStore(EnvironmentExits exits, Clock clock) {
+    FleetStore(EnvironmentExits exits, InventoryStore inventory, Clock clock) {
+        this.inventory = inventory;
         this.exits = exits;
         this.clock = clock;
     }
@@ -80,9 +82,7 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
     private Map<ClusterName, Cluster> findStoredClusters(Stream<ClusterName> names) {
         List<ClusterRow> storedRows =
                 new ArrayList<>(findRows(names.map(ClusterName::value).toList()).values());
-        return PartialReadResult.readRows(
-                        "cluster", storedRows.stream(), row -> row.name, row -> new ClusterDocument(row.document)
-                                .toCluster())
+        return PartialReadResult.readRows("cluster", storedRows.stream(), row -> row.name, inventory::parse)
                 .values()
                 .stream()
                 .collect(Collectors.toMap(Cluster::name, cluster -> cluster));

@@ -24,6 +24,7 @@ import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.inventory.store.FleetResolution.ResolvedFleet;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public class InventoryImporter {
     private final InventoryWriter writer;
     private final InventoryEditor editor;
     private final SandboxMode sandbox;
+    private final WaveCheck waveCheck;
 
     InventoryImporter(
             InventoryConfig config,
@@ -60,7 +62,8 @@ public class InventoryImporter {
             ClusterResolver.Source rules,
             InventoryWriter writer,
             InventoryEditor editor,
-            SandboxMode sandbox) {
+            SandboxMode sandbox,
+            WaveCheck waveCheck) {
         this.reader = new InventoryReader(new ByteSize(config.maxFileSize().asLongValue()));
         this.inventory = inventory;
         this.fleetStore = fleetStore;
@@ -70,6 +73,7 @@ public class InventoryImporter {
         this.writer = writer;
         this.editor = editor;
         this.sandbox = sandbox;
+        this.waveCheck = waveCheck;
     }
 
     /**
@@ -95,7 +99,8 @@ public class InventoryImporter {
      */
     @Transactional
     public Fleet readUnmigratedClusters(ImportSources sources, Optional<String> fleetName) {
-        Fleet fleet = completeWithStored(readSources(sources, fleetName));
+        ReadResult read = readSources(sources, fleetName);
+        Fleet fleet = completeWithStored(read, resolution.findStored(read.fleet()));
         Set<ClusterName> migrated = migratedClusters.listMigratedNames();
         return new Fleet(
                 fleet.name(),
@@ -107,9 +112,7 @@ public class InventoryImporter {
     /** Returns the entries that an import of the files would store, without those of clusters that have moved and stay where they are. */
     @Transactional
     public Fleet readResolvedFleet(ImportSources sources, Optional<String> fleetName) {
-        Fleet fleet = resolution
-                .resolve(completeWithStored(readSources(sources, fleetName)), rules.loadResolver())
-                .toEffectiveFleet();
+        Fleet fleet = resolve(readSources(sources, fleetName)).fleet().toEffectiveFleet();
         Set<ClusterName> migrated = migratedClusters.listMigratedNames();
         return new Fleet(
                 fleet.name(),
@@ -142,17 +145,21 @@ public class InventoryImporter {
     @Transactional
     public ImportResult importFleet(
             ImportSources sources, Optional<String> fleetName, RemovalPolicy removal, WriteRequest request) {
-        // Parse before taking the lock, because a large file takes a long time.
         ReadResult readResult = readSources(sources, fleetName);
-        if (!request.dryRun()) {
-            fleetStore.lockTable();
-        }
-        ClusterResolver resolver = rules.loadResolver();
-        ResolvedFleet resolved = resolution.resolve(completeWithStored(readResult), resolver);
+        PendingImport pending = editor.resolveThenLock(request, () -> resolve(readResult));
         String digests = sources.files().stream()
                 .map(file -> Digest.of(file.content()).value())
                 .collect(Collectors.joining(" "));
-        return writer.write(resolved, resolver.sources(), buildReport(readResult, resolved), removal, digests, request);
+        return writer.write(pending.fleet(), pending.rules(), pending.report(), removal, digests, request);
+    }
+
+    private record PendingImport(ResolvedFleet fleet, List<RuleSource> rules, SourceReport report) {}
+
+    private PendingImport resolve(ReadResult read) {
+        ClusterResolver resolver = rules.loadResolver();
+        Map<ClusterName, ResolvedCluster> stored = resolution.findStored(read.fleet());
+        ResolvedFleet resolved = resolution.resolve(completeWithStored(read, stored), stored, resolver);
+        return new PendingImport(resolved, resolver.sources(), buildReport(read, resolved, stored));
     }
 
     /** Completes the {@link TenantHistory} with the clusters that an earlier release has imported. */
@@ -194,33 +201,50 @@ public class InventoryImporter {
                 : read;
     }
 
-    private Fleet completeWithStored(ReadResult readResult) {
-        return readResult.origin() == SourceKind.INVENTORY ? readResult.fleet() : mergeWithStored(readResult);
+    private Fleet completeWithStored(ReadResult readResult, Map<ClusterName, ResolvedCluster> stored) {
+        return readResult.origin() == SourceKind.INVENTORY ? readResult.fleet() : mergeWithStored(readResult, stored);
     }
 
     /**
      * Builds the import report. If the file still lists a cluster's datacenters from before its migration, the report
      * lists that cluster under ignored content.
      */
-    private static SourceReport buildReport(ReadResult readResult, ResolvedFleet resolved) {
+    private SourceReport buildReport(
+            ReadResult readResult, ResolvedFleet resolved, Map<ClusterName, ResolvedCluster> stored) {
         SourceReport sourceReport = readResult.report();
         Stream<String> staleNotes = resolved.staleClusters().stream()
                 .map(name -> "the old datacenters of cluster '" + name
                         + "': it has moved, and the stored inventory describes its new" + " side. GET /api/v1/clusters/"
                         + name + " returns that entry");
+        List<Cluster> clusters =
+                resolved.clusters().stream().map(ResolvedCluster::effective).toList();
+        List<String> understood = new ArrayList<>(sourceReport.understood());
+        List<String> questions = new ArrayList<>(sourceReport.questions());
+        TargetLabelChanges labels = new TargetLabelChanges(resolved.clusters(), stored, readResult.origin());
+        if (readResult.origin() == SourceKind.TABLE) {
+            understood.addAll(DecidingValues.describe(clusters));
+            understood.addAll(labels.listEffects());
+        } else {
+            // Outside a table's columns, such a label may be older than its meaning.
+            questions.addAll(labels.listEffects());
+        }
+        questions.addAll(labels.listConflicts());
+        questions.addAll(ResolvedCluster.summarizeNotes(resolved.clusters()));
+        questions.addAll(waveCheck.listQuestions(clusters));
+        questions.addAll(DecidingValues.listNearDuplicates(
+                clusters,
+                inventory.listClusters().stream()
+                        .filter(cluster -> !stored.containsKey(cluster.name()))
+                        .toList()));
         return new SourceReport(
                 sourceReport.recognisedAs(),
-                sourceReport.understood(),
+                understood,
                 sourceReport.guessed(),
                 Stream.concat(sourceReport.ignored().stream(), staleNotes).toList(),
-                Stream.concat(
-                                sourceReport.questions().stream(),
-                                ResolvedCluster.summarizeNotes(resolved.clusters()).stream())
-                        .toList());
+                questions);
     }
 
-    private Fleet mergeWithStored(ReadResult readResult) {
-        Map<ClusterName, ResolvedCluster> stored = resolution.findStored(readResult.fleet());
+    private Fleet mergeWithStored(ReadResult readResult, Map<ClusterName, ResolvedCluster> stored) {
         Set<ClusterName> moved = migratedClusters.listMigratedNames();
         List<Cluster> merged = readResult.fleet().clusters().stream()
                 .map(imported -> {

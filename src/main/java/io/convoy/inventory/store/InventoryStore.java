@@ -132,6 +132,12 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
         return digests;
     }
 
+    /** Parses a row that an import has loaded. Its digest column may be malformed, which the import repairs. */
+    Cluster parse(ClusterRow row) {
+        ClusterDocument document = new ClusterDocument(row.document);
+        return parseCache.getOrParse(new ClusterName(row.name), document.digest(), document);
+    }
+
     private StoredCluster toStoredCluster(RawCluster row) {
         Digest digest = new Digest(row.digest());
         Cluster cluster =

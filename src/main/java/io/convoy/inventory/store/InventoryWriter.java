@@ -162,7 +162,11 @@ class InventoryWriter {
                 report,
                 dryRun,
                 List.of());
-        ActiveMigrationCheck.rejectIfInUse(result, listNoLongerSimulated(update), resolution::findUsage);
+        Set<ClusterName> inUse = resolution.listClustersInUse();
+        ActiveMigrationCheck.rejectIfInUse(
+                result,
+                listNoLongerSimulated(update),
+                name -> inUse.contains(name) ? resolution.findUsage(name) : Optional.empty());
         return result;
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Holds back the imported datacenters and target of moving clusters, which only an approved amendment may change. */
 @ApplicationScoped
@@ -30,11 +31,12 @@ class MovingClusterEntries {
 
     /** Returns empty if nothing is held back, and refuses the import if a change cannot be amended. */
     Optional<Remainder> holdBack(ResolvedFleet fleet, FleetUpdate update, SourceReport report, WriteRequest request) {
+        Set<ClusterName> inUse = resolution.listClustersInUse();
         Map<ClusterName, ResolvedCluster> moving = resolution.findStored(new Fleet(
                 fleet.name(),
                 update.changed().stream()
                         .map(FleetUpdate.PendingCluster::cluster)
-                        .filter(cluster -> amendments.canAmend(cluster.name()))
+                        .filter(cluster -> inUse.contains(cluster.name()) && amendments.canAmend(cluster.name()))
                         .toList()));
         List<ResolvedCluster> clusters = new ArrayList<>();
         List<String> notes = new ArrayList<>(report.ignored());

@@ -60,19 +60,30 @@ public class OriginStore {
                 List.of(Json.read(Json.MAPPER, row.getString("notes"), String[].class, "The notes of the rules")));
     }
 
+    /** Returns a token that changes with every write. An own entry can change while the cluster's row stays the same. */
+    String readRevision() {
+        return sql.findFirst(
+                        "select concat(count(*), ' ', sum(xmin::text::bigint)) from cluster_origin",
+                        row -> row.getString(1))
+                .orElseThrow();
+    }
+
     void replace(List<ResolvedCluster> clusters, List<ClusterName> removed) {
         Object names = Stream.concat(clusters.stream().map(ResolvedCluster::name), removed.stream())
                 .map(ClusterName::value)
                 .toArray(String[]::new);
         sql.execute("delete from cluster_origin where cluster = any(?)", names);
-        clusters.stream()
-                .filter(ResolvedCluster::isAffectedByRules)
-                .forEach(cluster -> sql.execute(
-                        "insert into cluster_origin values (?, ?, ?, ?, ?)",
-                        cluster.name().value(),
-                        ClusterDocument.of(cluster.effective()).digest().value(),
-                        ClusterDocument.of(cluster.own()).json(),
-                        Json.write(cluster.origins()),
-                        Json.write(cluster.notes())));
+
+        sql.executeBatch(
+                "insert into cluster_origin values (?, ?, ?, ?, ?)",
+                clusters.stream()
+                        .filter(ResolvedCluster::isAffectedByRules)
+                        .map(cluster -> List.<Object>of(
+                                cluster.name().value(),
+                                ClusterDocument.of(cluster.effective()).digest().value(),
+                                ClusterDocument.of(cluster.own()).json(),
+                                Json.write(cluster.origins()),
+                                Json.write(cluster.notes())))
+                        .toList());
     }
 }

@@ -1,9 +1,8 @@
 package io.convoy.inventory.store;
 
 import io.convoy.common.base.ClusterName;
-import io.convoy.common.base.Texts;
 import io.convoy.inventory.model.Cluster;
-import java.util.ArrayList;
+import io.convoy.inventory.model.ClusterNotes;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +35,8 @@ public record ResolvedCluster(Cluster own, Cluster effective, Map<String, String
 
     /** Returns each note once, preceded by the clusters that have it. */
     public static List<String> summarizeNotes(List<ResolvedCluster> clusters) {
-        Map<String, List<ClusterName>> namesByNote = new TreeMap<>();
-        clusters.forEach(cluster -> cluster.notes.forEach(note ->
-                namesByNote.computeIfAbsent(note, key -> new ArrayList<>()).add(cluster.name())));
-        return namesByNote.entrySet().stream()
-                .map(entry -> Texts.abbreviateList(entry.getValue(), 10) + ": " + entry.getKey())
-                .toList();
+        ClusterNotes notes = new ClusterNotes();
+        clusters.forEach(cluster -> cluster.notes.forEach(note -> notes.add(cluster.name(), note)));
+        return notes.toLines();
     }
 }

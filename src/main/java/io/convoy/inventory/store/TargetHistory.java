@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,11 +51,17 @@ public class TargetHistory {
                         .map(FieldChange::fact)
                         .filter(TargetHistory::isInTarget)
                         .toList()));
+        Object names = added.stream().map(ClusterName::value).toArray(String[]::new);
+        Set<String> addedAgain = Set.copyOf(sql.query(
+                "select distinct cluster from target_edit where cluster = any(?)", row -> row.getString(1), names));
+        List<List<Object>> rows = new ArrayList<>();
         for (ResolvedCluster cluster : written) {
             boolean isEdited =
                     !changedPaths.getOrDefault(cluster.name(), List.of()).isEmpty();
             if (isEdited || added.contains(cluster.name())) {
-                boolean isEditor = isEdited || hasWaivers(cluster) || hasChangedSince(cluster.name(), Instant.EPOCH);
+                boolean isEditor = isEdited
+                        || hasWaivers(cluster)
+                        || addedAgain.contains(cluster.name().value());
                 Stream<Actor> ruleAuthors = rules.stream()
                         .filter(rule -> rule.supplies(cluster, TargetHistory::isInTarget))
                         .flatMap(rule -> rule.author().stream())
@@ -62,13 +69,13 @@ public class TargetHistory {
                 Object editors = Stream.concat(isEditor ? Stream.of(actor) : Stream.empty(), ruleAuthors)
                         .map(Actor::name)
                         .toArray(String[]::new);
-                sql.execute(
-                        "insert into target_edit values (?, ?, ?)",
+                rows.add(List.of(
                         cluster.name().value(),
                         clock.instant().truncatedTo(ChronoUnit.MICROS).atOffset(ZoneOffset.UTC),
-                        editors);
+                        editors));
             }
         }
+        sql.executeBatch("insert into target_edit values (?, ?, ?)", rows);
     }
 
     private static boolean hasWaivers(ResolvedCluster cluster) {

@@ -1,7 +1,10 @@
 package io.convoy.inventory.targets;
 
+import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Quoted;
 import io.convoy.inventory.model.ValueSyntax;
 import java.util.Arrays;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,8 +40,17 @@ public enum TargetField {
 
     public static final String LABEL_PREFIX = "target-";
 
+    /** A provider and its region. Neither {@code n/a} nor a choice such as {@code us-east1/us-east4} is one. */
+    private static final Pattern PLACE = Pattern.compile("[A-Za-z][\\w-]*[A-Za-z] ?/ ?[\\w.-]{2,}");
+
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
     public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return word;
+    }
+
+    private String title() {
+        return "Target " + word.replace('-', ' ');
     }
 
     public String label() {
@@ -66,16 +79,42 @@ public enum TargetField {
     public static Map<TargetField, String> readDatacenterValues(Map<String, String> labels, Datacenter source) {
         Map<TargetField, String> values = new EnumMap<>(TargetField.class);
         for (TargetField field : values()) {
-            String text = labels.getOrDefault(
-                    field.labelFor(source.name()),
-                    labels.getOrDefault(field.labelFor(source.region()), labels.get(field.label())));
-            if (field.isPerDatacenter()
-                    && text != null
-                    && field.findProblem(text).isEmpty()) {
-                values.put(field, field.parse(text));
-            }
+            field.findText(labels, source)
+                    .filter(text ->
+                            field.isPerDatacenter() && field.findProblem(text).isEmpty())
+                    .ifPresent(text -> values.put(field, field.parse(text)));
+        }
+        String[] place = values.getOrDefault(REGION, "").split("/", -1);
+        if (place.length == 2) {
+            values.put(PROVIDER, place[0]);
+            values.put(REGION, place[1]);
         }
         return values;
+    }
+
+    /** Returns this field's label for the successor of a datacenter, as it was written. */
+    public Optional<String> findText(Map<String, String> labels, Datacenter source) {
+        return Optional.ofNullable(labels.getOrDefault(
+                labelFor(source.name()), labels.getOrDefault(labelFor(source.region()), labels.get(label()))));
+    }
+
+    /** Returns this field's value in a cluster's target, or an empty string if it has none. */
+    public String describe(Cluster cluster, Datacenter planned) {
+        return switch (this) {
+            case STRATEGY -> cluster.target().map(MigrationTarget::strategy).orElse("");
+            case PROVISIONER -> Provisioning.of(cluster).provisioner().orElse("");
+            case VERSION -> Provisioning.of(cluster).version().orElse("");
+            case DATACENTER -> planned.name();
+            case PROVIDER -> planned.provider();
+            case REGION -> planned.region();
+            case ZONES -> String.join(", ", planned.racks());
+            case NODES -> String.valueOf(planned.nodeCount());
+            case NODE_SIZE -> planned.nodeSizes().distinct().collect(Collectors.joining(", "));
+            case ADDRESSES ->
+                Stream.concat(planned.nodes(cluster.name()).stream(), planned.controllerNodes(cluster.name()).stream())
+                        .flatMap(node -> node.address().stream())
+                        .collect(Collectors.joining(", "));
+        };
     }
 
     /** Returns the values that the labels state for the whole target, by their keys in the inventory. */
@@ -92,13 +131,21 @@ public enum TargetField {
         return values;
     }
 
-    /** Says why a text is no value of this field. Such a label is kept without effect, because any label is valid. */
+    /** Says why a text is no value of this field. The label is stored all the same, because any label is valid. */
     public Optional<String> findProblem(String text) {
+        if (Remarks.isRemark(text)) {
+            return Optional.of(title() + ": " + Quoted.of(text) + " is a remark: "
+                    + (this == REGION ? "write a region or 'stay'" : "write a value or nothing"));
+        }
         try {
             parse(text);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            return Optional.of(e.getMessage() + ". It is kept as a label, and has no effect on the target");
+            return Optional.of(
+                    this == REGION
+                            ? title() + ": " + Quoted.of(text)
+                                    + " is not a region: write REGION, PROVIDER/REGION or 'stay'"
+                            : String.valueOf(e.getMessage()));
         }
     }
 
@@ -108,13 +155,19 @@ public enum TargetField {
             return switch (this) {
                 case STRATEGY, PROVISIONER, DATACENTER, NODE_SIZE -> ValueSyntax.requireIdentifier(text);
                 case VERSION -> ValueSyntax.requireVersion(text);
-                case PROVIDER, REGION -> ValueSyntax.toLowerCaseIdentifier(text);
+                case PROVIDER -> ValueSyntax.toLowerCaseIdentifier(text);
+                case REGION ->
+                    PLACE.matcher(text).matches()
+                            ? Stream.of(text.split("/", 2))
+                                    .map(part -> ValueSyntax.toLowerCaseIdentifier(part.strip()))
+                                    .collect(Collectors.joining("/"))
+                            : ValueSyntax.toLowerCaseIdentifier(text);
                 case ZONES -> parseList(text, ValueSyntax::requireIdentifier);
                 case ADDRESSES -> parseList(text, Endpoint::normalizeHost);
                 case NODES -> requireNodeCount(text);
             };
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("Target " + word().replace('-', ' ') + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException(title() + ": " + e.getMessage(), e);
         }
     }
 

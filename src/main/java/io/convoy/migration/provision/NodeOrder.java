@@ -1,5 +1,7 @@
 package io.convoy.migration.provision;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.RunId;
 import io.convoy.inventory.model.Cluster;
@@ -118,7 +120,7 @@ public record NodeOrder(
         return new NodeOrder(
                 cluster.name(),
                 node.name(),
-                Placement.of(cluster, step.datacenter(), node),
+                Placement.of(cluster, step, node),
                 node.address(),
                 step.software(),
                 step.version(),
@@ -152,20 +154,31 @@ public record NodeOrder(
                 .replace(NAME_PLACEHOLDER, node.name());
     }
 
-    /** The location and machine type of a node. */
+    /** The location and machine type of a node, and the size of its attached data disk if the target states one. */
     public record Placement(
             String datacenter,
             String rack,
             Optional<String> nodeSize,
             Optional<String> provider,
-            Optional<String> region) {
+            Optional<String> region,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> diskBytes) {
+
+        public Placement(
+                String datacenter,
+                String rack,
+                Optional<String> nodeSize,
+                Optional<String> provider,
+                Optional<String> region) {
+            this(datacenter, rack, nodeSize, provider, region, Optional.empty());
+        }
 
         /** Creates a placement with an unknown provider and region. */
         public Placement(String datacenter, String rack, Optional<String> nodeSize) {
             this(datacenter, rack, nodeSize, Optional.empty(), Optional.empty());
         }
 
-        private static Placement of(Cluster cluster, String datacenter, PlannedNode node) {
+        private static Placement of(Cluster cluster, ProvisionNodes step, PlannedNode node) {
+            String datacenter = step.datacenter();
             Optional<Datacenter> inventoryDatacenter = cluster.findDatacenter(datacenter)
                     .or(() -> cluster.target().stream()
                             .flatMap(target -> target.datacenters().stream())
@@ -177,7 +190,20 @@ public record NodeOrder(
                     node.rack(),
                     node.nodeSize(),
                     inventoryDatacenter.map(Datacenter::provider),
-                    inventoryDatacenter.map(Datacenter::region));
+                    inventoryDatacenter.map(Datacenter::region),
+                    findDiskBytes(cluster, step, node));
+        }
+
+        /** Controllers, ZooKeeper servers and MirrorMaker workers hold none of the data. */
+        private static Optional<Long> findDiskBytes(Cluster cluster, ProvisionNodes step, PlannedNode node) {
+            return cluster.target().stream()
+                    .flatMap(target -> target.datacenters().stream())
+                    .filter(planned -> planned.diskSize().isPresent()
+                            && step.software().equals(cluster.kind().word())
+                            && planned.datacenter().nodeNames(cluster.name()).contains(node.name()))
+                    .findFirst()
+                    .flatMap(MigrationTarget.TargetDatacenter::diskSize)
+                    .map(ByteSize::bytes);
         }
     }
 }

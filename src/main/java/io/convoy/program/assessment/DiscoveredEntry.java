@@ -97,7 +97,8 @@ final class DiscoveredEntry {
                 .map(stated -> stated.withDatacenters(stated.datacenters().stream()
                         .map(planned -> new TargetDatacenter(
                                 planned.datacenter(),
-                                planned.replaces().map(name -> newNames.getOrDefault(name, name))))
+                                planned.replaces().map(name -> newNames.getOrDefault(name, name)),
+                                planned.diskSize()))
                         .toList()));
         Map<String, String> labels = new TreeMap<>();
         own.labels().forEach((label, value) -> labels.put(renameLabel(label), value));

@@ -7,21 +7,23 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import io.convoy.inventory.model.Quoted;
 import io.convoy.inventory.model.ValueSyntax;
 import io.convoy.inventory.targets.NewDatacenters;
+import io.convoy.inventory.targets.PublicRegions;
+import io.convoy.inventory.targets.Remarks;
+import io.convoy.inventory.targets.TargetDoubts;
 import io.convoy.inventory.targets.TargetField;
+import io.convoy.program.cost.prices.Catalogue;
+import io.convoy.program.cost.prices.Location;
 import io.convoy.program.cost.prices.PriceList;
 import io.convoy.program.cost.sizing.ClusterSizer;
-import io.convoy.program.cost.sizing.Sizing.DatacenterSizing;
-import io.convoy.program.cost.sizing.Sizing.MachineChoice;
 import io.convoy.program.targeting.MatchedRules.RuleValue;
 import io.convoy.program.targeting.Rule.Destination;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Derives one cluster's new datacenters: first their places, then their machines, then their addresses. */
@@ -29,10 +31,12 @@ final class DatacenterRules {
 
     private final Cluster cluster;
     private final MatchedRules matched;
-    private final Supplier<PriceList> prices;
+    private final PriceList prices;
+    private final Optional<Cluster> approved;
     private final NewDatacenters builder;
 
-    DatacenterRules(Cluster cluster, MatchedRules matched, Supplier<PriceList> prices) {
+    DatacenterRules(Cluster cluster, MatchedRules matched, PriceList prices, Optional<Cluster> approved) {
+        this.approved = approved;
         this.cluster = cluster;
         this.matched = matched;
         this.prices = prices;
@@ -44,8 +48,16 @@ final class DatacenterRules {
         return "target." + field.word() + "/" + source;
     }
 
+    static String pathOfDisk(String source) {
+        return "target.disk-size/" + source;
+    }
+
     /** Returns the cluster's own new datacenters, with machine types and addresses if they have none. */
     List<TargetDatacenter> completeOwn() {
+        if (RuleResolver.hasTargetLabels(cluster)) {
+            TargetDoubts.listBesideOwnTarget(cluster)
+                    .forEach(doubt -> matched.notes().add(doubt + ". The cluster keeps its own target."));
+        }
         return cluster.target().orElseThrow().datacenters().stream()
                 .map(planned -> addMachines(planned, true))
                 .toList();
@@ -53,6 +65,18 @@ final class DatacenterRules {
 
     /** Returns a successor for each datacenter that moves. If one has no destination, none is returned, so that no datacenter is forgotten. */
     List<TargetDatacenter> createSuccessors() {
+        List<String> doubts = RuleResolver.hasTargetLabels(cluster)
+                ? TargetDoubts.list(cluster, this::findDefaultProvider, this::isKnownRegion)
+                : List.of();
+        if (!doubts.isEmpty()) {
+            Optional<MigrationTarget> kept = approved.filter(this::hasSameCells).flatMap(Cluster::target);
+            doubts.forEach(doubt -> matched.notes()
+                    .add(doubt
+                            + (kept.isPresent()
+                                    ? ". The cluster keeps its target while its plan is approved."
+                                    : ". Until then, the cluster has no target.")));
+            return kept.map(MigrationTarget::datacenters).orElse(List.of());
+        }
         List<Datacenter> unmapped = cluster.datacenters().stream()
                 .filter(source -> !readOwnValues(source).containsKey(TargetField.REGION)
                         && findMappingRule(source).isEmpty())
@@ -71,6 +95,32 @@ final class DatacenterRules {
                             + " has no target region. Name one, or 'stay'."));
         }
         return List.of();
+    }
+
+    /** Version 0.3.0 gave a target in spite of unreadable cells, and did not store those such as "TBD". */
+    private boolean hasSameCells(Cluster before) {
+        return before.datacenters().equals(cluster.datacenters())
+                && cluster.labels().entrySet().stream()
+                        .filter(label -> TargetField.findByLabel(label.getKey()).isPresent())
+                        .allMatch(label -> before.labels().containsKey(label.getKey())
+                                ? label.getValue()
+                                        .equalsIgnoreCase(before.labels().get(label.getKey()))
+                                : Remarks.isOpenPlaceholder(label.getValue()));
+    }
+
+    private String findDefaultProvider(Datacenter source) {
+        return findMappingRule(source)
+                .flatMap(rule -> rule.findDestination(source))
+                .flatMap(Destination::provider)
+                .orElse(source.provider());
+    }
+
+    private boolean isKnownRegion(String provider, String region) {
+        return prices.catalogue().hasLocation(new Location(provider, region))
+                || matched.rules().stream()
+                        .flatMap(rule -> rule.regions().values().stream())
+                        .anyMatch(destination -> destination.provider().equals(Optional.of(provider))
+                                && destination.region().equals(Optional.of(region)));
     }
 
     private Optional<TargetDatacenter> createSuccessor(Datacenter source) {
@@ -149,50 +199,55 @@ final class DatacenterRules {
         Datacenter source = cluster.findSourceOf(planned);
         Patterns patterns = Patterns.forCluster(cluster)
                 .forDatacenter(source, planned.datacenter().region());
-        Map<TargetField, String> values = new EnumMap<>(TargetField.class);
-        if (planned.datacenter().nodeSizes().findAny().isEmpty()) {
-            matched.findValue("nodeSize", patterns, TargetField.NODE_SIZE::parse)
-                    .ifPresent(size -> {
-                        values.putAll(
-                                size.text().equals(Rule.AUTO)
-                                        ? proposeSize(planned, hasFixedCount, patterns)
-                                        : Map.of(TargetField.NODE_SIZE, size.text()));
-                        values.keySet().forEach(field -> recordOrigin(source, field, size.origin()));
-                    });
-        }
-        return new TargetDatacenter(
-                addAddresses(source, builder.revise(planned.datacenter(), values), patterns), planned.replaces());
+        TargetDatacenter sized = planned.datacenter().nodeSizes().findAny().isPresent()
+                ? planned
+                : matched.findValue("nodeSize", patterns, TargetField.NODE_SIZE::parse)
+                        .map(size -> applySize(planned, size, hasFixedCount, patterns))
+                        .orElse(planned);
+        noteUnknownNames(source, sized.datacenter());
+        return sized.withDatacenter(addAddresses(source, sized.datacenter(), patterns));
     }
 
-    private Map<TargetField, String> proposeSize(TargetDatacenter planned, boolean hasFixedCount, Patterns patterns) {
+    private TargetDatacenter applySize(
+            TargetDatacenter planned, RuleValue size, boolean hasFixedCount, Patterns patterns) {
+        Datacenter source = cluster.findSourceOf(planned);
+        recordOrigin(source, TargetField.NODE_SIZE, size.origin());
+        if (!size.text().equals(Rule.AUTO)) {
+            return planned.withDatacenter(
+                    builder.revise(planned.datacenter(), Map.of(TargetField.NODE_SIZE, size.text())));
+        }
         int headroom = matched.findValue("headroom", patterns, text -> text)
                 .map(value -> Integer.parseInt(value.text()))
                 .orElse(ClusterSizer.DEFAULT_HEADROOM_PERCENT);
-        MigrationTarget target =
-                new MigrationTarget(cluster.kind().defaultStrategy(), List.of(planned), Optional.empty());
-        DatacenterSizing sizing = new ClusterSizer(prices.get(), headroom)
-                .size(cluster.withSections(cluster.profile(), cluster.datacenters(), Optional.of(target)))
-                .datacenters()
-                .get(0);
-        Optional<MachineChoice> choice = Stream.concat(sizing.proposal().stream(), sizing.alternatives().stream())
-                .filter(candidate -> !hasFixedCount
-                        || candidate.nodes() <= planned.datacenter().nodeCount())
-                .findFirst();
-        if (choice.isEmpty()) {
-            matched.notes()
-                    .add("No size was chosen. "
-                            + (sizing.proposal().isPresent()
-                                    ? "The proposed types need more nodes than the target states."
-                                    : String.join(" ", sizing.notes())));
-            return Map.of();
+        TargetDatacenter sized = new AutomaticSize(cluster, new ClusterSizer(prices, headroom), matched.notes())
+                .apply(planned, hasFixedCount, approved.flatMap(before -> before.findSuccessorOf(source.name())));
+        if (sized.datacenter().nodeCount() != planned.datacenter().nodeCount()) {
+            recordOrigin(source, TargetField.NODES, size.origin());
         }
-        return hasFixedCount
-                ? Map.of(TargetField.NODE_SIZE, choice.get().type())
-                : Map.of(
-                        TargetField.NODE_SIZE,
-                        choice.get().type(),
-                        TargetField.NODES,
-                        TargetField.NODES.parse(String.valueOf(choice.get().nodes())));
+        if (!sized.diskSize().equals(planned.diskSize())) {
+            matched.origins().put(pathOfDisk(source.name()), size.origin());
+        }
+        return sized;
+    }
+
+    /** Notes likely typing errors. They are used all the same, because regions and machine types may be private. */
+    private void noteUnknownNames(Datacenter source, Datacenter planned) {
+        Location location = Location.of(planned);
+        Catalogue catalogue = prices.catalogue();
+        if (PublicRegions.isForeign(planned.provider(), planned.region())
+                && !location.equals(Location.of(source))
+                && !catalogue.hasLocation(location)) {
+            matched.notes()
+                    .add(Quoted.of(planned.region()) + " is not spelled like a region of " + planned.provider()
+                            + ". Correct it, unless it is a private one.");
+        }
+        planned.nodeSizes()
+                .distinct()
+                .filter(type -> catalogue.findType(location, type).isEmpty()
+                        && !catalogue.listTypes(location).isEmpty())
+                .forEach(type -> matched.notes()
+                        .add("The catalogue has no type " + Quoted.of(type) + " for " + planned.provider()
+                                + ". Correct it, or add it to the catalogue."));
     }
 
     private Datacenter addAddresses(Datacenter source, Datacenter datacenter, Patterns patterns) {

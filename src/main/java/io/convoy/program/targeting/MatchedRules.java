@@ -19,10 +19,7 @@ record MatchedRules(List<Rule> rules, Map<String, String> origins, Set<String> n
 
     static MatchedRules of(List<Rule> all, Cluster cluster) {
         return new MatchedRules(
-                all.stream().filter(rule -> rule.matches(cluster)).toList(),
-                new TreeMap<>(),
-                new LinkedHashSet<>(),
-                new ProblemCollector());
+                Rule.listMatching(all, cluster), new TreeMap<>(), new LinkedHashSet<>(), new ProblemCollector());
     }
 
     /** A value, and the rule that gave it. */

@@ -51,10 +51,14 @@ record Rule(
         }
     }
 
-    /** Matches the cluster as it runs today, so that {@code region} and {@code nodes} never mean those of its target. */
-    boolean matches(Cluster own) {
-        return selector.matches(SchedulingSubject.of(
-                own.withSections(own.profile(), own.datacenters(), Optional.empty()), DurationModel.DEFAULT));
+    /** Returns the rules that select the cluster as it runs today, so that {@code region} and {@code nodes} never mean those of its target. */
+    static List<Rule> listMatching(List<Rule> rules, Cluster own) {
+        if (rules.isEmpty()) {
+            return rules;
+        }
+        SchedulingSubject subject = SchedulingSubject.of(
+                own.withSections(own.profile(), own.datacenters(), Optional.empty()), DurationModel.DEFAULT);
+        return rules.stream().filter(rule -> rule.selector.matches(subject)).toList();
     }
 
     Optional<Destination> findDestination(Datacenter source) {

@@ -32,12 +32,9 @@ public record RuleReport(
             List<ChangedCluster> changed,
             List<String> newLogins) {
         Map<String, Long> matches = new LinkedHashMap<>();
-        rules.forEach(rule -> matches.put(
-                rule.name(),
-                clusters.stream()
-                        .map(ResolvedCluster::own)
-                        .filter(rule::matches)
-                        .count()));
+        rules.forEach(rule -> matches.put(rule.name(), 0L));
+        clusters.forEach(cluster ->
+                Rule.listMatching(rules, cluster.own()).forEach(rule -> matches.merge(rule.name(), 1L, Long::sum)));
         List<String> notes = new ArrayList<>(ResolvedCluster.summarizeNotes(clusters));
         matches.entrySet().stream()
                 .filter(match -> match.getValue() == 0)
@@ -45,7 +42,8 @@ public record RuleReport(
         List<ClusterName> overriding = clusters.stream()
                 .map(ResolvedCluster::own)
                 .filter(own -> !own.newDatacenters().isEmpty() || SimulatedClusters.isSimulated(own))
-                .filter(own -> rules.stream().anyMatch(rule -> !rule.regions().isEmpty() && rule.matches(own)))
+                .filter(own -> Rule.listMatching(rules, own).stream()
+                        .anyMatch(rule -> !rule.regions().isEmpty()))
                 .map(Cluster::name)
                 .toList();
         if (!overriding.isEmpty()) {

@@ -2,6 +2,7 @@ package io.convoy.program.targeting;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Json;
 import io.convoy.common.base.Problem;
 import io.convoy.common.base.Refusal;
@@ -29,14 +30,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Fills the gaps in a cluster's entry. Each value comes from the first of: the cluster's sections, its target labels, the
  * matching rules in their order, and the defaults.
+ *
+ * @param approved the stored entries of the clusters that have an approved plan
  */
-record RuleResolver(List<Rule> rules, List<RuleSource> sources, Supplier<PriceList> prices) implements ClusterResolver {
+record RuleResolver(List<Rule> rules, List<RuleSource> sources, PriceList prices, Map<ClusterName, Cluster> approved)
+        implements ClusterResolver {
 
     private static final int MAX_CONTACT_POINTS = 3;
 
@@ -46,9 +49,7 @@ record RuleResolver(List<Rule> rules, List<RuleSource> sources, Supplier<PriceLi
         if ((matched.rules().isEmpty() && !hasTargetLabels(own)) || SimulatedClusters.isSimulated(own)) {
             return ResolvedCluster.withoutRules(own);
         }
-        own.labels().forEach((label, text) -> TargetField.findByLabel(label)
-                .flatMap(field -> field.findProblem(text))
-                .ifPresent(matched.notes()::add));
+
         try {
             Cluster effective = complete(own, hasMoved, matched);
             matched.notes().addAll(NewDatacenters.listWarnings(effective));
@@ -102,7 +103,8 @@ record RuleResolver(List<Rule> rules, List<RuleSource> sources, Supplier<PriceLi
 
     private ObjectNode addDatacenters(Cluster own, boolean hasMoved, MatchedRules matched) {
         ObjectNode tree = ClusterTrees.toStatedTree(own);
-        DatacenterRules datacenterRules = new DatacenterRules(own, matched, prices);
+        DatacenterRules datacenterRules =
+                new DatacenterRules(own, matched, prices, Optional.ofNullable(approved.get(own.name())));
         List<TargetDatacenter> datacenters = own.newDatacenters().isEmpty()
                 ? hasMoved ? List.of() : datacenterRules.createSuccessors()
                 : datacenterRules.completeOwn();
@@ -141,8 +143,7 @@ record RuleResolver(List<Rule> rules, List<RuleSource> sources, Supplier<PriceLi
         RuleValue port = matched.findValue(
                         Rule.PORT, Patterns.forCluster(own), text -> String.valueOf(NumberParser.parsePort(text)))
                 .orElse(new RuleValue(
-                        own.match(cassandra -> "9042", kafka -> "9092"),
-                        first.get().origin()));
+                        String.valueOf(own.kind().defaultPort()), first.get().origin()));
         ArrayNode contactPoints = tree.withObjectProperty("access").putArray("contactPoints");
         addresses.forEach(
                 address -> contactPoints.add(new Endpoint(address, Integer.parseInt(port.text())).toString()));

@@ -5,7 +5,6 @@ import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.TextDecoder;
-import io.convoy.inventory.store.ClusterResolver;
 import io.convoy.inventory.store.InventoryEditor;
 import io.convoy.inventory.store.InventoryEditor.EditResult;
 import io.convoy.inventory.store.InventoryStore;
@@ -60,19 +59,22 @@ public class RuleService {
         TextDecoder.checkFixedSize(file.length, MAX_SIZE);
         String text = TextDecoder.decodeAnyCharset(file, new ProblemCollector(RulesReader.SUBJECT));
         List<Rule> rules = RulesReader.read(text);
-        editor.lock(request);
+        RuleSource.Author author = new RuleSource.Author(request.actor(), request.isAdministrator());
+        InventoryEditor.PendingEdit pending = editor.resolveThenLock(
+                request,
+                () -> editor.resolveEdit(
+                        inventory.listAllStored(),
+                        ResolvedCluster::own,
+                        store.createResolver(new RuleDocument(store.loadLatest().version() + 1, text), rules, author)));
         RuleDocument current = store.loadLatest();
         if (expectedVersion.orElse(current.version()) != current.version()) {
             throw Refusal.versionMismatch(
                     "Another user has changed the rules; nothing was stored. Read them again, and repeat your change");
         }
-        RuleDocument next = new RuleDocument(current.version() + 1, text);
-        ClusterResolver resolver =
-                store.createResolver(next, rules, new RuleSource.Author(request.actor(), request.isAdministrator()));
-        EditResult result = editor.editClusters(inventory.listAllStored(), ResolvedCluster::own, resolver, request);
+        EditResult result = editor.write(pending, request);
         if (!request.dryRun() && !text.equals(current.text())) {
-            current = next;
-            store.insert(current, resolver.sources());
+            current = new RuleDocument(current.version() + 1, text);
+            store.insert(current, pending.sources());
             audit.record(
                     request.actor(),
                     "rules.replaced",

@@ -1,14 +1,22 @@
 package io.convoy.program.targeting;
 
 import io.convoy.common.base.Actor;
+import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.database.Sql;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.ClusterResolver;
+import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.RuleSource;
+import io.convoy.migration.plan.review.PlanService;
 import io.convoy.program.cost.service.PriceStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
@@ -18,10 +26,14 @@ class RuleStore implements ClusterResolver.Source {
 
     private final Sql sql;
     private final PriceStore prices;
+    private final PlanService plans;
+    private final InventoryStore inventory;
 
-    RuleStore(DataSource database, PriceStore prices) {
+    RuleStore(DataSource database, PriceStore prices, PlanService plans, InventoryStore inventory) {
         this.sql = new Sql(database);
         this.prices = prices;
+        this.plans = plans;
+        this.inventory = inventory;
     }
 
     RuleDocument loadLatest() {
@@ -46,7 +58,13 @@ class RuleStore implements ClusterResolver.Source {
     public ClusterResolver loadResolver() {
         RuleDocument document = loadLatest();
         List<Rule> rules = RulesReader.read(document.text());
-        return new RuleResolver(rules, loadSources(document, rules), prices::readPrices);
+        return toResolver(rules, loadSources(document, rules));
+    }
+
+    @Override
+    public String readRevision() {
+        return loadLatest().version() + " "
+                + new TreeSet<>(plans.findActiveApprovals().keySet());
     }
 
     /** Creates the resolver of a document that is about to replace the stored one. Its new and changed rules are the author's. */
@@ -57,7 +75,20 @@ class RuleStore implements ClusterResolver.Source {
                         ? rule
                         : new RuleSource(rule.origin(), rule.definition(), Optional.of(author)))
                 .toList();
-        return new RuleResolver(rules, sources, prices::readPrices);
+        return toResolver(rules, sources);
+    }
+
+    private ClusterResolver toResolver(List<Rule> rules, List<RuleSource> sources) {
+        Set<ClusterName> approved = plans.findActiveApprovals().keySet();
+        return new RuleResolver(
+                rules,
+                sources,
+                prices.readPrices(),
+                approved.isEmpty()
+                        ? Map.of()
+                        : inventory.listClusters().stream()
+                                .filter(cluster -> approved.contains(cluster.name()))
+                                .collect(Collectors.toMap(Cluster::name, cluster -> cluster)));
     }
 
     private List<RuleSource> loadSources(RuleDocument document, List<Rule> rules) {

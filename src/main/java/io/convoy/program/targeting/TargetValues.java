@@ -6,16 +6,13 @@ import io.convoy.common.base.Json;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.document.ClusterTrees;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.store.ResolvedCluster;
 import io.convoy.inventory.targets.TargetField;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** The values of a cluster's access and target, each with its origin. */
@@ -34,11 +31,14 @@ public record TargetValues(String cluster, List<Value> values, List<String> note
         List<Value> values = new ArrayList<>();
         for (TargetDatacenter planned :
                 cluster.target().map(MigrationTarget::datacenters).orElse(List.of())) {
-            describe(cluster, planned.datacenter()).forEach((field, text) -> {
-                String path =
-                        DatacenterRules.pathOf(cluster.findSourceOf(planned).name(), field);
-                values.add(new Value(path, text, resolved.origins().getOrDefault(path, MatchedRules.OWN)));
-            });
+            String source = cluster.findSourceOf(planned).name();
+            BiConsumer<String, String> add = (path, text) ->
+                    values.add(new Value(path, text, resolved.origins().getOrDefault(path, MatchedRules.OWN)));
+            Stream.of(TargetField.values())
+                    .filter(TargetField::isPerDatacenter)
+                    .forEach(field -> add.accept(
+                            DatacenterRules.pathOf(source, field), field.describe(cluster, planned.datacenter())));
+            planned.diskSize().ifPresent(size -> add.accept(DatacenterRules.pathOfDisk(source), size.toDiskString()));
         }
         JsonNode tree = Json.parse(ClusterDocument.of(cluster).json());
         ObjectNode own = ClusterTrees.toStatedTree(resolved.own());
@@ -50,28 +50,6 @@ public record TargetValues(String cluster, List<Value> values, List<String> note
                 .forEach(section -> collect(section, tree.path(section), own.path(section), resolved, values));
         values.removeIf(value -> value.value().isEmpty());
         return new TargetValues(cluster.name().value(), List.copyOf(values), resolved.notes());
-    }
-
-    private static Map<TargetField, String> describe(Cluster cluster, Datacenter datacenter) {
-        return new EnumMap<>(Map.of(
-                TargetField.DATACENTER,
-                datacenter.name(),
-                TargetField.PROVIDER,
-                datacenter.provider(),
-                TargetField.REGION,
-                datacenter.region(),
-                TargetField.ZONES,
-                String.join(", ", datacenter.racks()),
-                TargetField.NODES,
-                String.valueOf(datacenter.nodeCount()),
-                TargetField.NODE_SIZE,
-                datacenter.nodeSizes().distinct().collect(Collectors.joining(", ")),
-                TargetField.ADDRESSES,
-                Stream.concat(
-                                datacenter.nodes(cluster.name()).stream(),
-                                datacenter.controllerNodes(cluster.name()).stream())
-                        .flatMap(node -> node.address().stream())
-                        .collect(Collectors.joining(", "))));
     }
 
     private static void collect(

@@ -6,13 +6,21 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.Refusal;
+import io.convoy.inventory.document.InventoryExport;
+import io.convoy.inventory.document.ProposedTargets;
+import io.convoy.inventory.document.TargetEdits;
 import io.convoy.inventory.importer.binding.InventoryReader;
 import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.store.ResolvedCluster;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.Overview;
+import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.provision.NodeOrder;
 import io.convoy.program.cost.estimate.ClusterCost;
 import io.convoy.program.cost.prices.Catalogue;
 import io.convoy.program.cost.prices.PriceList;
@@ -25,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +47,7 @@ class RuleResolverTest {
     private static final String SECOND_ROW = "orders-db,cassandra,4.1.10,aws,eu-west-1,3";
     private static final String MAP =
             "{name: map, regions: {us-east-1: {provider: gcp, region: us-east1, zones: [b, c, d]}, aws/eu-west-1: {provider: gcp, region: europe-west1, zones: [x, y, z]}}}";
+    private static final String AUTO = "{name: size, nodeSize: auto}";
     private static final PriceList PRICES = new PriceList(
             Catalogue.parse(PriceTable.CATALOGUE.readBuiltIn()), Rates.parse(PriceTable.RATES.readBuiltIn()));
 
@@ -53,7 +64,7 @@ class RuleResolverTest {
 
     private static RuleResolver resolver(String... rules) {
         return new RuleResolver(
-                RulesReader.read("rules: [\n" + String.join(",\n", rules) + "]"), List.of(), () -> PRICES);
+                RulesReader.read("rules: [\n" + String.join(",\n", rules) + "]"), List.of(), PRICES, Map.of());
     }
 
     private static ResolvedCluster resolve(Cluster own, String... rules) {
@@ -219,7 +230,149 @@ class RuleResolverTest {
         assertThat(own.labels()).containsEntry("target-nodes", "many");
         assertThat(resolve(own).effective().target()).isEmpty();
         assertThat(resolve(own, MAP).notes().toString()).contains("Target nodes: 'many'", "Target version");
-        assertThat(values(own, MAP)).contains("target.nodes/us-east-1 = 6 (default)");
+        assertThat(resolve(own, MAP).effective().target()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "europe-west3 (Frankfurt)",
+                "do not move",
+                "No",
+                "TBD",
+                "TBC",
+                "?",
+                "#REF!",
+                "eu-central-1",
+                "frankfurt",
+                "us-east1/us-east4"
+            })
+    void anUnreadableRegionGivesNoTargetAndOneQuestion(String cell) {
+        Cluster own = table(HEADER + ",Target Region", ROW + "," + cell);
+        ResolvedCluster resolved = resolve(own, MAP);
+        String proposed = ProposedTargets.parse("gcp/us-east1", "")
+                .addToInventory(InventoryExport.toYaml(new Fleet("shop", List.of(own))));
+
+        assertThat(resolved.effective().target()).isEmpty();
+        assertThat(resolved.notes()).singleElement().asString().contains("'" + cell + "'", "no target");
+        assertThat(read(proposed, ImportFormat.YAML).target()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gcp/europe-west3,gcp/europe-west3",
+        "AWS / eu-central-1,aws/eu-central-1",
+        "gcp/private,gcp/private",
+        "acme/no,acme/no",
+        "n/a,gcp/us-east1",
+        "Stay,''"
+    })
+    void aRegionMayNameItsProviderAndBePrivate(String cell, String place) {
+        assertThat(
+                        resolve(table(HEADER + ",Target Region", ROW + "," + cell), MAP)
+                                .effective()
+                                .newDatacenters()
+                                .stream()
+                                .map(planned -> planned.provider() + "/" + planned.region())
+                                .collect(Collectors.joining()))
+                .isEqualTo(place);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Target Zones,to be decided", "Target Addresses,TBC", "Target Node Size,TBD", "Target Provider,later"})
+    void aRemarkInAnyTargetColumnIsNoValue(String column, String cell) {
+        assertThat(resolve(table(HEADER + "," + column, ROW + "," + cell), MAP)
+                        .effective()
+                        .target())
+                .isEmpty();
+    }
+
+    @Test
+    void anUnreadableRegionLeavesTheClustersOwnTargetAlone() {
+        Cluster own = resolve(table(HEADER, ROW), MAP).effective();
+        ResolvedCluster resolved =
+                resolve(TargetEdits.applyChangedLabels(own, own.withLabels(Map.of("target-region", "frankfurt"))));
+
+        assertThat(resolved.effective().target()).isEqualTo(own.target());
+        assertThat(resolved.notes()).singleElement().asString().contains("'frankfurt'");
+    }
+
+    @Test
+    void aTypeThatTheCatalogueLacksIsUsedAndQuestioned() {
+        ResolvedCluster resolved = resolve(table(HEADER, ROW), MAP, "{name: size, nodeSize: n2-standrad-8}");
+
+        assertThat(resolved.effective().newDatacenters().get(0).nodeSizes()).containsOnly("n2-standrad-8");
+        assertThat(resolved.notes()).singleElement().asString().contains("'n2-standrad-8'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6,1TiB,6,293GiB", "5,1TiB,5,586GiB", "6,50TiB,9,9753GiB"})
+    void automaticSizingAddsNodesOnlyIfTheDataNeedsThem(int today, String data, int nodes, String disk) {
+        ResolvedCluster resolved = resolve(brokers(today, data), MAP, AUTO);
+
+        assertThat(resolved.effective().newDatacenters().get(0).nodeCount()).isEqualTo(nodes);
+        assertThat(values(resolved.own(), MAP, AUTO)).contains("target.disk-size/us-east-1 = " + disk + " (rule size)");
+        assertThat(resolved.notes()).hasSize(nodes > today ? 1 : 0);
+    }
+
+    @Test
+    void theDiskReachesThePlanAndTheOrdersOfDataNodes() {
+        ResolvedCluster resolved =
+                resolve(table(HEADER + ",Node Size,Data Size", ROW + ",i4i.2xlarge,1500GiB"), MAP, AUTO);
+        Cluster cluster = resolved.effective();
+        Datacenter planned = cluster.newDatacenters().get(0);
+        PlannedNode node = PlannedNode.of(planned.nodes(cluster.name()).get(0));
+        Function<String, Optional<Long>> order = software -> NodeOrder.of(
+                        cluster,
+                        new GeneralStep.ProvisionNodes(planned.name(), software, "4.1.10", List.of(node), Map.of()),
+                        node)
+                .placement()
+                .diskBytes();
+
+        assertThat(resolved.notes()).singleElement().asString().contains("from local to attached disks");
+        assertThat(Overview.of(cluster, Map.of(), Map.of()).after().get(0).machines())
+                .contains("600GiB");
+        assertThat(order.apply("cassandra")).contains(600L << 30);
+        assertThat(order.apply("zookeeper")).isEmpty();
+        assertThat(values(TargetEdits.setValues(cluster, Map.of("nodes", "3"))))
+                .contains("target.disk-size/us-east-1 = 1200GiB (cluster)");
+    }
+
+    @Test
+    void anApprovedPlanKeepsItsMachinesWhileTheySuffice() {
+        Cluster approved = resolve(brokers(6, "1TiB"), MAP, "{name: old, nodes: 33, nodeSize: n2-standard-2}")
+                .effective();
+
+        assertThat(resolveBeside(approved, brokers(6, "1TiB")).effective()).isEqualTo(approved);
+        assertThat(resolveBeside(approved, brokers(6, "300TiB")).effective().target())
+                .isNotEqualTo(approved.target());
+    }
+
+    @Test
+    void anApprovedTargetOutlastsAnOldRemarkButNotANewOne() {
+        Cluster own = table(HEADER + ",Target Nodes", ROW + ",many");
+        Cluster approved = resolve(table(HEADER, ROW), MAP).effective().withLabels(own.labels());
+
+        assertThat(resolveBeside(approved, own).effective()).isEqualTo(approved);
+        assertThat(resolveBeside(approved, own).notes())
+                .singleElement()
+                .asString()
+                .contains("'many'");
+        assertThat(resolveBeside(approved, table(HEADER + ",Target Region", ROW + ",do not move"))
+                        .effective()
+                        .target())
+                .isEmpty();
+    }
+
+    private static Cluster brokers(int count, String data) {
+        return table(
+                HEADER + ",Node Size,Peak CPU,Data Size",
+                "bus,kafka,3.9.2,aws,us-east-1," + count + ",m6i.2xlarge,60%," + data);
+    }
+
+    private static ResolvedCluster resolveBeside(Cluster approved, Cluster own) {
+        return new RuleResolver(resolver(MAP, AUTO).rules(), List.of(), PRICES, Map.of(approved.name(), approved))
+                .resolve(own, false);
     }
 
     @ParameterizedTest

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.PostgresForTests;
 import io.convoy.cli.commands.CliRunner;
+import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.store.InventoryEditor;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.MigratedClusterStore;
+import io.convoy.inventory.store.WriteRequest;
 import io.convoy.program.scheduling.PretendFleet;
 import io.convoy.web.api.TokensForTests;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -23,8 +26,10 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.hamcrest.Matchers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +50,9 @@ class RulesApiTest {
 
     @Inject
     PretendFleet runs;
+
+    @Inject
+    InventoryEditor editor;
 
     @TempDir
     Path directory;
@@ -136,6 +144,69 @@ class RulesApiTest {
         assertThat(CliRunner.run("target", name, "--set", "region/nowhere=x").err())
                 .contains("region/us-east-1");
         assertThat(run("target", name, "--reset")).contains("us-east4  (rule all)", "3  (default)");
+    }
+
+    @Test
+    void thePreviewShowsTheDecidingValuesAndAsksAboutUnreadableOnes() throws IOException {
+        putRules("us-east1", "");
+        String table =
+                "cluster,kind,version,provider,region,nodes,Wave,Target Region,Customer\n%1$s,kafka,3.9.2,aws,us-east-1,3,Out of scope,TBC,Contoso Ltd\n%1$s-b,kafka,3.9.2,aws,us-east-1,3,,,contoso ltd"
+                        .formatted(name);
+        String page = given().multiPart("file", "fleet.csv", table.getBytes(UTF_8))
+                .post("/ui/import")
+                .asString()
+                .replace("&#39;", "'");
+
+        assertThat(List.of(
+                        page,
+                        run(
+                                "import",
+                                Files.writeString(directory.resolve("fleet.csv"), table)
+                                        .toString(),
+                                "--dry-run")))
+                .allSatisfy(preview -> assertThat(preview)
+                        .contains(
+                                "wave: empty (1), 'Out of scope' (1)",
+                                name + ": The label wave is 'Out of scope'",
+                                name + ": Target region: 'TBC'",
+                                "'Contoso Ltd', 'contoso ltd'"));
+    }
+
+    @Test
+    void anImportSaysWhenALabelChangesATargetOrAnEditIsUndone() {
+        putRules("us-east1", "");
+        String file =
+                "{apiVersion: convoy/v1, kind: Inventory, fleet: %1$s, clusters: [{name: %1$s, kind: kafka, version: 3.9.2, labels: {target-version: 4.0.0}, target: {strategy: kafka-drain-out}, datacenters: [{name: d, provider: aws, region: us-east-1, racks: [{name: r, nodes: 3}]}]}]}"
+                        .formatted(name);
+        Supplier<String> importFile = () -> given().body(file)
+                .post("/api/v1/inventory/imports?format=yaml")
+                .then()
+                .statusCode(200)
+                .extract()
+                .path("questions")
+                .toString();
+
+        assertThat(importFile.get()).contains("target-version", "'4.0.0'");
+        assertThat(importFile.get()).doesNotContain("target-version");
+        run("target", name, "--set", "region=us-west1");
+        importTable(",Target Region", ",\n" + name + "-b,kafka,3.9.2,aws,us-east-1,3,stay")
+                .body("questions", Matchers.hasItem(Matchers.stringContainsInOrder(name, "Conflict", "'us-west1'")));
+    }
+
+    @Test
+    void anotherWriteMayOvertakeAResolutionWhichIsThenRepeated() {
+        importTable(",team", ",first").statusCode(200);
+        List<String> teams = new ArrayList<>();
+
+        editor.resolveThenLock(WriteRequest.unchecked(Actor.CONVOY, false), () -> {
+            teams.add(stored().owner().team().orElseThrow());
+            if (teams.size() == 1) {
+                importTable(",team", ",second").statusCode(200);
+            }
+            return teams;
+        });
+
+        assertThat(teams).containsExactly("first", "second");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.convoy.inventory.importer.binding;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.ClusterName;
 import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.SourceItem;
@@ -24,7 +25,7 @@ final class DatacenterBinder {
 
     private static final List<String> KEYS = List.of("name", "provider", "region", "racks", "nodes", "controllers");
     private static final List<String> TARGET_KEYS =
-            List.of("name", "replaces", "provider", "region", "racks", "nodes", "controllers");
+            List.of("name", "replaces", "diskSize", "provider", "region", "racks", "nodes", "controllers");
 
     private final ProblemCollector problems;
     private final ClusterName cluster;
@@ -101,7 +102,18 @@ final class DatacenterBinder {
         // own.
         InheritedValues inherited = key -> replaced.flatMap(datacenterFields -> datacenterFields.findItem(key))
                 .or(() -> defaults.findValue(key));
-        return bindDatacenter(fields, inherited).map(datacenter -> new TargetDatacenter(datacenter, replaces));
+        Optional<ByteSize> diskSize = fields.readOptional("diskSize", DatacenterBinder::parseDiskSize);
+        return bindDatacenter(fields, inherited)
+                .map(datacenter -> new TargetDatacenter(datacenter, replaces, diskSize));
+    }
+
+    private static ByteSize parseDiskSize(String text) {
+        ByteSize size = ByteSize.parse(text);
+        if (size.bytes() < 1L << 30) {
+            throw new IllegalArgumentException(
+                    Quoted.of(text) + " is too small for a disk: write a size such as 500GiB");
+        }
+        return size;
     }
 
     private Optional<Datacenter> bindDatacenter(FieldReader fields, InheritedValues inherited) {

@@ -1,6 +1,7 @@
 package io.convoy.inventory.importer.merge;
 
 import io.convoy.inventory.targets.NewDatacenters;
+import io.convoy.inventory.targets.Remarks;
 import io.convoy.inventory.targets.TargetField;
 import java.util.Locale;
 import java.util.Map;
@@ -70,6 +71,11 @@ public final class LabelColumns {
 
     public static Stream<String> listColumnNames() {
         return HEADERS.keySet().stream().sorted().map(label -> label.replace('-', '_'));
+    }
+
+    /** Returns whether the cell says that a target or a wave is undecided. As an empty cell, it would leave the decision to a rule. */
+    public static boolean isOpenDecision(String label, String cell) {
+        return (label.equals("wave") || TargetField.findByLabel(label).isPresent()) && Remarks.isOpenPlaceholder(cell);
     }
 
     /** Respells numbers as their labels need them, such as a load under the header {@code Peak CPU (%)}. */

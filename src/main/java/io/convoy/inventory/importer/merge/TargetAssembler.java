@@ -7,7 +7,6 @@ import io.convoy.inventory.targets.TargetField;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +16,10 @@ final class TargetAssembler {
 
     private final MergedFacts values;
     private final Map<String, Scalar> lists = new LinkedHashMap<>();
+
+    /** These cells win over the other rows' values, so that the question is asked. */
+    private final Map<String, Entry> unreadable = new LinkedHashMap<>();
+
     private final Set<String> datacenters = new HashSet<>();
     private final ProblemCollector problems;
 
@@ -32,10 +35,11 @@ final class TargetAssembler {
                     ? new ValueNormalizer(problems.notes()).normalize(Column.PROVIDER, cell)
                     : cell;
             String key = field.isPerDatacenter() && label.equals(field.label()) ? field.labelFor(datacenter) : label;
-            Optional<String> problem = field.findProblem(stated.text());
-            problem.ifPresent(text -> problems.notes().addQuestion(cell.place(), text));
-            addValue(
-                    row, field, key, problem.isPresent() ? cell : new Scalar(cell.place(), field.parse(stated.text())));
+            if (field.findProblem(stated.text()).isPresent()) {
+                unreadable.putIfAbsent(key, new Entry(cell.place(), cell));
+            } else {
+                addValue(row, field, key, new Scalar(cell.place(), field.parse(stated.text())));
+            }
         }));
     }
 
@@ -63,9 +67,9 @@ final class TargetAssembler {
     Map<String, Entry> buildLabels() {
         lists.forEach(values::add);
         Map<String, Entry> labels = new LinkedHashMap<>();
-        values.entries()
-                .forEach(
-                        (key, entry) -> labels.put(datacenters.size() == 1 ? key.replaceFirst("/.*", "") : key, entry));
+        Map<String, Entry> entries = new LinkedHashMap<>(values.entries());
+        entries.putAll(unreadable);
+        entries.forEach((key, entry) -> labels.put(datacenters.size() == 1 ? key.replaceFirst("/.*", "") : key, entry));
         return labels;
     }
 }

@@ -133,13 +133,14 @@ final class RowReader {
             }
             SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
             String name = TableHeader.stripLabelPrefix(label);
+            String text = row.cells().get(index);
             facts.withLabel(
                     name,
                     cell,
                     LabelColumns.normalizeCell(
                             name,
                             header.line().cells().get(index),
-                            cellCleaner.readValue(cell, row.cells().get(index))));
+                            LabelColumns.isOpenDecision(name, text) ? text : cellCleaner.readValue(cell, text)));
         });
         List<String> hosts = listHosts(facts.getText(Column.NODES));
         if (hosts.isEmpty()) {

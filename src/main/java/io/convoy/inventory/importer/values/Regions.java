@@ -2,16 +2,16 @@ package io.convoy.inventory.importer.values;
 
 import io.convoy.inventory.importer.merge.Column;
 import io.convoy.inventory.importer.merge.FactRow;
+import io.convoy.inventory.targets.PublicRegions;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Parses the names of cloud providers, regions and zones, as spelled by the providers' own tools. */
 public final class Regions {
 
-    private static final Pattern AWS_REGION = Pattern.compile("(?:us|eu|ap|sa|ca|me|af|il|mx|cn)(?:-gov)?-[a-z]+-\\d");
+    private static final Pattern AWS_REGION = PublicRegions.AWS;
     private static final Pattern AWS_ZONE = Pattern.compile("(" + AWS_REGION.pattern() + ")[a-z]");
-    private static final Pattern GCP_REGION =
-            Pattern.compile("(?:us|europe|asia|australia|northamerica|southamerica|africa|me)-[a-z]+\\d{1,2}");
+    private static final Pattern GCP_REGION = PublicRegions.GCP;
     private static final Pattern GCP_ZONE = Pattern.compile("(" + GCP_REGION.pattern() + ")-[a-z]");
 
     private Regions() {}

@@ -5,6 +5,7 @@ import io.convoy.inventory.store.ClusterUsageCheck;
 import io.convoy.migration.execution.store.RehearsalRunStore;
 import io.convoy.migration.execution.store.RunStore;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
 import java.util.Optional;
 
 /** Reports a cluster with an active run as in use, so that its inventory entry stays as the run's plan expects. */
@@ -17,6 +18,11 @@ class ActiveRunUsageCheck implements ClusterUsageCheck {
     ActiveRunUsageCheck(RunStore store, RehearsalRunStore rehearsals) {
         this.store = store;
         this.rehearsals = rehearsals;
+    }
+
+    @Override
+    public List<ClusterName> listClustersInUse() {
+        return store.listClustersWithActiveRun();
     }
 
     @Override

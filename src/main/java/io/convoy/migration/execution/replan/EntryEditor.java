@@ -8,7 +8,6 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
-import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.migration.execution.notes.LostNode;
@@ -90,7 +89,7 @@ public final class EntryEditor {
                 amended.datacenters().stream().map(edit).toList(),
                 amended.target()
                         .map(target -> target.withDatacenters(target.datacenters().stream()
-                                .map(old -> new TargetDatacenter(edit.apply(old.datacenter()), old.replaces()))
+                                .map(old -> old.withDatacenter(edit.apply(old.datacenter())))
                                 .toList())));
     }
 

@@ -46,11 +46,13 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
      */
     public record Site(String name, String place, String machines, Optional<String> free) {
 
-        private static Site of(Datacenter datacenter, Optional<ByteSize> free) {
+        private static Site of(Datacenter datacenter, Optional<ByteSize> free, Optional<ByteSize> disk) {
             return new Site(
                     datacenter.name(),
                     datacenter.provider() + " " + datacenter.region(),
-                    describeMachines(datacenter),
+                    describeMachines(datacenter)
+                            + disk.map(size -> ", each with an attached disk of " + size.toDiskString())
+                                    .orElse(""),
                     free.map(ByteSize::roundDownToPowerOfTwo).map(ByteSize::toString));
         }
 
@@ -88,10 +90,12 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
         Set<String> replaced =
                 targets.stream().flatMap(target -> target.replaces().stream()).collect(Collectors.toSet());
         List<Site> before = cluster.datacenters().stream()
-                .map(datacenter -> Site.of(datacenter, Optional.ofNullable(free.get(datacenter.name()))))
+                .map(datacenter ->
+                        Site.of(datacenter, Optional.ofNullable(free.get(datacenter.name())), Optional.empty()))
                 .toList();
         Stream<Site> remainingSites = before.stream().filter(site -> !replaced.contains(site.name()));
-        Stream<Site> newSites = targets.stream().map(target -> Site.of(target.datacenter(), Optional.empty()));
+        Stream<Site> newSites =
+                targets.stream().map(target -> Site.of(target.datacenter(), Optional.empty(), target.diskSize()));
         return new Overview(before, Stream.concat(remainingSites, newSites).toList(), computeShares(data));
     }
 

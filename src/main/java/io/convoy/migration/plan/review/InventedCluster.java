@@ -74,8 +74,7 @@ public record InventedCluster(Cluster cluster, boolean hasFault) {
                 .map(target -> new MigrationTarget(
                         strategy,
                         target.datacenters().stream()
-                                .map(planned -> new MigrationTarget.TargetDatacenter(
-                                        withAddresses(simulated, planned.datacenter()), planned.replaces()))
+                                .map(planned -> planned.withDatacenter(withAddresses(simulated, planned.datacenter())))
                                 .toList(),
                         Optional.empty(),
                         Optional.empty(),

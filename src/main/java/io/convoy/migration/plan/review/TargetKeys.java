@@ -76,6 +76,12 @@ public final class TargetKeys implements PlanCheck {
                             "Convoy starts dedicated controllers only to join an existing KRaft quorum. In a second"
                                     + " cluster, the new brokers are also the controllers.",
                             "Remove it, and do not prepare these machines."),
+            TargetKey.of("datacenters.diskSize", target -> target.datacenters().stream()
+                            .anyMatch(planned -> planned.diskSize().isPresent()))
+                    .used(ALWAYS, CASSANDRA, SHARED)
+                    .used(TargetKey.Use.IF_NEW_BROKERS, DRAIN_OUT, MIRROR_MAKER)
+                    .otherwise(
+                            "No provisioner creates these nodes.", "Check that their volumes are at least as large."),
             CUTOVER,
             TargetKey.of("clientsQuiet", target -> target.clients().quiet().isPresent())
                     .used(ALWAYS, K8SSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER)

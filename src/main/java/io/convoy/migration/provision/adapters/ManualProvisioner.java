@@ -1,5 +1,6 @@
 package io.convoy.migration.provision.adapters;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.NodePorts;
 import io.convoy.migration.provision.PortProbe;
@@ -115,7 +116,11 @@ final class ManualProvisioner implements Provisioner {
         return "datacenter " + placement.datacenter() + ", rack " + placement.rack()
                 + placement.provider().map(provider -> ", provider " + provider).orElse("")
                 + placement.region().map(region -> ", region " + region).orElse("")
-                + placement.nodeSize().map(size -> ", machine type " + size).orElse("");
+                + placement.nodeSize().map(size -> ", machine type " + size).orElse("")
+                + placement
+                        .diskBytes()
+                        .map(bytes -> ", attached data disk " + new ByteSize(bytes).toDiskString())
+                        .orElse("");
     }
 
     private static String describeFiles(NodeOrder order) {

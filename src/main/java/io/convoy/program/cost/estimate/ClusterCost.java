@@ -1,5 +1,6 @@
 package io.convoy.program.cost.estimate;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
@@ -76,7 +77,7 @@ public record ClusterCost(
 
     /**
      * Returns the monthly price of a datacenter's machines and attached disks. Only nodes without a local disk get an
-     * attached one, which is sized for today's data without room for growth.
+     * attached one, which is sized for today's data without room for growth, unless the target states its size.
      *
      * @param source the existing datacenter whose data is stored; {@code datacenter} itself unless that is a new one
      */
@@ -87,6 +88,13 @@ public record ClusterCost(
                 .map(node -> node.nodeSize()
                         .map(type -> prices.priceMachine(location, type))
                         .orElseGet(() -> Amount.unknown("machine types of " + cluster.name()))));
+        Optional<ByteSize> ordered = cluster.findSuccessorOf(source.name())
+                .filter(planned -> planned.datacenter().equals(datacenter))
+                .flatMap(TargetDatacenter::diskSize);
+        if (ordered.isPresent()) {
+            return machines.plus(
+                    prices.priceDisk(location, (double) ordered.get().bytes() * nodes.size()));
+        }
         long withoutDisk = datacenter
                 .nodeSizes()
                 .flatMap(type -> prices.catalogue().findType(location, type).stream())

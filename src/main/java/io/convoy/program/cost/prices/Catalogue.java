@@ -144,6 +144,10 @@ public final class Catalogue {
                 .values());
     }
 
+    public boolean hasLocation(Location location) {
+        return byLocation.containsKey(location);
+    }
+
     public int size() {
         return byLocation.values().stream().mapToInt(Map::size).sum();
     }

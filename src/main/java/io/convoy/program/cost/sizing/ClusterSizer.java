@@ -1,5 +1,6 @@
 package io.convoy.program.cost.sizing;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.ExistingTarget;
@@ -22,15 +23,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Proposes the machine type and number of a cluster's new nodes: the cheapest combination that meets the
- * {@link SizingRules}, with the same number of nodes in each rack. Among the types that cost at most 3 % more than the
- * cheapest, it prefers the one whose node count is nearest to the current one.
+ * Proposes the machine type and number of a cluster's new nodes: the cheapest type that meets the
+ * {@link SizingRules} with the target's number of nodes. If none does, it proposes the fewest nodes that suffice, in equal racks.
  *
  * @param headroomPercent the growth of data and load to allow for
  */
 public record ClusterSizer(PriceList prices, int headroomPercent) {
     public static final int DEFAULT_HEADROOM_PERCENT = 20;
-    private static final double PRICE_TOLERANCE = 1.03;
+    private static final long MIN_DISK_GIB = 10;
     private static final int MAX_ALTERNATIVES = 3;
 
     /**
@@ -59,9 +59,10 @@ public record ClusterSizer(PriceList prices, int headroomPercent) {
     private DatacenterSizing sizeDatacenter(Cluster cluster, Datacenter source, Optional<Datacenter> planned) {
         Datacenter target = planned.orElse(source);
         Location location = Location.of(target);
-        Workload workload = Workload.of(cluster, source);
-        List<MachineType> oldNodes = findOldNodes(source);
-        SizingRules rules = new SizingRules(workload, oldNodes, target.racks().size(), 1 + headroomPercent / 100.0);
+
+        SizingRules rules = createRules(cluster, source, target);
+        Workload workload = rules.workload();
+        List<MachineType> oldNodes = rules.oldNodes();
         List<String> notes = new ArrayList<>(workload.problems());
         List<Candidate> ranked = List.of();
         if (ExistingTarget.isAt(cluster, target.name())) {
@@ -73,10 +74,11 @@ public record ClusterSizer(PriceList prices, int headroomPercent) {
                     + ") is unknown: give each a nodeSize that the catalogue lists for " + source.provider()
                     + ", or add their type to it.");
         } else {
-            ranked = rankCandidates(rules, location, notes);
+            ranked = rankCandidates(rules, target, notes);
         }
         describeLayout(rules).ifPresent(notes::add);
         List<MachineChoice> choices = ranked.stream().map(Candidate::choice).toList();
+        choices.stream().findFirst().ifPresent(choice -> notes.addAll(describeChanges(source, target, choice)));
         if (!choices.isEmpty() && prices.rates().hasExamples()) {
             notes.add(PriceList.EXAMPLES_NOTE);
         }
@@ -100,6 +102,51 @@ public record ClusterSizer(PriceList prices, int headroomPercent) {
                 List.copyOf(notes));
     }
 
+    private SizingRules createRules(Cluster cluster, Datacenter source, Datacenter target) {
+        return new SizingRules(
+                Workload.of(cluster, source),
+                findOldNodes(source),
+                target.racks().size(),
+                1 + headroomPercent / 100.0);
+    }
+
+    /** Returns whether the new nodes, which must be of one type, and their disks still meet every rule. */
+    public boolean isSufficient(Cluster cluster, Datacenter source, MigrationTarget.TargetDatacenter planned) {
+        Datacenter target = planned.datacenter();
+        SizingRules rules = createRules(cluster, source, target);
+        List<String> types = target.nodeSizes().distinct().toList();
+        return types.size() == 1
+                && !rules.oldNodes().isEmpty()
+                && prices.catalogue()
+                        .findType(Location.of(target), types.get(0))
+                        .filter(rules::isSuitable)
+                        .map(type -> toCandidate(rules, rules.listRequirements(), target, type)
+                                .choice())
+                        .filter(choice -> choice.nodes() == target.nodeCount()
+                                && choice.attachedDiskBytes().orElse(0L)
+                                        <= planned.diskSize()
+                                                .map(ByteSize::bytes)
+                                                .orElse(Long.MAX_VALUE))
+                        .isPresent();
+    }
+
+    /** Names what a choice changes besides the machine type. */
+    public List<String> describeChanges(Datacenter source, Datacenter target, MachineChoice choice) {
+        List<String> changes = new ArrayList<>();
+        if (choice.nodes() > target.nodeCount()) {
+            changes.add("The number of nodes grows, because no type meets the sizing's rule '"
+                    + choice.decidedBy().name() + "' with fewer.");
+        }
+        boolean isAttached = choice.attachedDiskBytes().isPresent();
+        if (findOldNodes(source).stream().anyMatch(old -> old.localDiskGb().isPresent() == isAttached)) {
+            changes.add(
+                    isAttached
+                            ? "The storage changes from local to attached disks. Check that their latency and throughput suffice."
+                            : "The storage changes from attached to local disks, whose data is lost when a machine stops.");
+        }
+        return changes;
+    }
+
     /** Returns the machine type of each existing node, or an empty list if the type of any node is unknown. */
     private List<MachineType> findOldNodes(Datacenter source) {
         List<MachineType> types = source.nodeSizes()
@@ -108,11 +155,13 @@ public record ClusterSizer(PriceList prices, int headroomPercent) {
         return types.size() == source.nodeCount() ? types : List.of();
     }
 
-    private List<Candidate> rankCandidates(SizingRules rules, Location location, List<String> notes) {
+    private List<Candidate> rankCandidates(SizingRules rules, Datacenter target, List<String> notes) {
+        Location location = Location.of(target);
+        List<SizingRules.Requirement> requirements = rules.listRequirements();
         Collection<MachineType> types = prices.catalogue().listTypes(location);
         List<Candidate> candidates = types.stream()
                 .filter(type -> type.usdPerHour().isPresent() && rules.isSuitable(type))
-                .map(type -> toCandidate(rules, location, type))
+                .map(type -> toCandidate(rules, requirements, target, type))
                 .toList();
         if (candidates.isEmpty()) {
             notes.add("The catalogue has no suitable machine type with a price for " + location + ": add some.");
@@ -132,31 +181,37 @@ public record ClusterSizer(PriceList prices, int headroomPercent) {
                             : "only types with local disks are compared."));
         }
         List<Candidate> comparable = priced.isEmpty() ? candidates : priced;
-        double limit = comparable.stream()
-                        .mapToDouble(candidate -> candidate.rankingPrice().knownUsd())
-                        .min()
-                        .orElseThrow()
-                * PRICE_TOLERANCE;
         return comparable.stream()
-                .sorted(Comparator.comparingInt((Candidate candidate) ->
-                                candidate.rankingPrice().knownUsd() <= limit
-                                        ? Math.abs(candidate.choice().nodes()
-                                                - rules.oldNodes().size())
-                                        : Integer.MAX_VALUE)
+                .sorted(Comparator.comparingInt(
+                                (Candidate candidate) -> candidate.choice().nodes())
                         .thenComparingDouble(
                                 candidate -> candidate.rankingPrice().knownUsd()))
                 .toList();
     }
 
-    private Candidate toCandidate(SizingRules rules, Location location, MachineType type) {
-        List<SizingRule> all = rules.listRules(type);
+    private Candidate toCandidate(
+            SizingRules rules, List<SizingRules.Requirement> requirements, Datacenter target, MachineType type) {
+        Location location = Location.of(target);
+        int racks = rules.racks();
+        int planned = target.nodeCount();
+        int inEqualRacks = target.layout().smallestRackSize() * racks;
+        List<SizingRule> all = new ArrayList<>();
+        boolean fits = true;
+        for (SizingRules.Requirement requirement : requirements) {
+            Optional<SizingRule> rule = requirement.applyTo(type);
+            rule.ifPresent(all::add);
+            fits &= rule.map(SizingRule::nodes).orElse(0) <= (requirement.isPerRack() ? inEqualRacks : planned);
+        }
         SizingRule deciding = Collections.max(all, Comparator.comparingInt(SizingRule::nodes));
-        int perRack = (deciding.nodes() + rules.racks() - 1) / rules.racks();
-        int nodes = perRack * rules.racks();
+        // Racks that are too uneven for the data grow, so that an unchanged number always means unchanged racks.
+        int perRack = ((fits ? planned : Math.max(planned + 1, deciding.nodes())) + racks - 1) / racks;
+        int nodes = fits ? planned : perRack * racks;
+        int sharingNodes = fits ? inEqualRacks : nodes;
         Optional<Long> disk = rules.workload()
                 .diskBytes()
                 .filter(bytes -> type.localDiskGb().isEmpty())
-                .map(bytes -> (long) (Math.ceil(bytes * rules.growth() / nodes / 0x1p30) * 0x1p30));
+                .map(bytes ->
+                        Math.max(MIN_DISK_GIB, (long) Math.ceil(bytes * rules.growth() / sharingNodes / 0x1p30)) << 30);
         Function<Location, Amount> priceIn = place -> prices.priceMachine(place, type.name())
                 .plus(prices.priceDisk(place, disk.orElse(0L).doubleValue()))
                 .times(nodes);

@@ -1,5 +1,6 @@
 package io.convoy.program.cost.sizing;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
@@ -9,17 +10,17 @@ import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.NamedNodes;
-import io.convoy.inventory.model.Node;
-import io.convoy.inventory.model.NodeLayout;
+import io.convoy.inventory.targets.NewDatacenters;
+import io.convoy.inventory.targets.TargetField;
 import io.convoy.program.cost.sizing.Sizing.DatacenterSizing;
 import io.convoy.program.cost.sizing.Sizing.MachineChoice;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Writes the nodes that a {@link Sizing} proposes into a cluster's migration target. Only the types and numbers of the
+ * Writes the nodes that a {@link Sizing} proposes into a cluster's migration target. Only the types, numbers and disks of the
  * new nodes change.
  */
 public final class SizedTargets {
@@ -51,34 +52,24 @@ public final class SizedTargets {
         String subject = "Datacenter " + datacenter.name() + " of " + cluster.name();
         MachineChoice choice = sizing.proposal()
                 .orElseThrow(() -> Refusal.conflict(subject + " has no proposal. " + String.join(" ", sizing.notes())));
-        return new TargetDatacenter(
-                new Datacenter(
-                        datacenter.name(),
-                        datacenter.provider(),
-                        datacenter.region(),
-                        resizeLayout(subject, datacenter.layout(), choice),
-                        datacenter.controllers()),
-                target.replaces());
-    }
-
-    private static NodeLayout resizeLayout(String subject, NodeLayout layout, MachineChoice choice) {
-        Optional<String> type = Optional.of(choice.type());
-        if (!(layout instanceof NamedNodes named)) {
-            if (choice.nodesPerRack() > CountedNodes.Group.MAX_NODES) {
-                throw Refusal.conflict(subject + " would need " + choice.describe()
-                        + ", more than an inventory can hold: check its dataSize and labels");
-            }
-            return new CountedNodes(layout.racks().stream()
-                    .map(rack -> new CountedNodes.Group(rack, choice.nodesPerRack(), type))
-                    .toList());
-        }
-        if (named.nodes().stream().collect(Collectors.groupingBy(Node::rack, Collectors.counting())).values().stream()
-                .anyMatch(count -> count != choice.nodesPerRack())) {
+        if (choice.nodes() != datacenter.nodeCount() && datacenter.layout() instanceof NamedNodes) {
             throw Refusal.conflict(subject + " names its nodes, and the proposal has " + choice.nodesPerRack()
                     + " in each rack: add or remove nodes in the inventory first");
         }
-        return new NamedNodes(named.nodes().stream()
-                .map(node -> new Node(node.name(), node.address(), node.rack(), type))
-                .toList());
+        if (choice.nodesPerRack() > CountedNodes.Group.MAX_NODES) {
+            throw Refusal.conflict(subject + " would need " + choice.describe()
+                    + ", more than an inventory can hold: check its dataSize and labels");
+        }
+        return new TargetDatacenter(
+                new NewDatacenters(cluster)
+                        .revise(
+                                datacenter,
+                                Map.of(
+                                        TargetField.NODE_SIZE,
+                                        choice.type(),
+                                        TargetField.NODES,
+                                        String.valueOf(choice.nodes()))),
+                target.replaces(),
+                choice.attachedDiskBytes().map(ByteSize::new));
     }
 }

@@ -17,7 +17,7 @@ public record Sizing(ClusterName cluster, int headroomPercent, List<DatacenterSi
      * @param current the old nodes, such as "6 × i3.2xlarge"
      * @param planned the new nodes in the inventory; empty if the cluster has no target
      * @param proposal empty if no proposal is possible; {@code notes} then says why
-     * @param alternatives the next cheapest types
+     * @param alternatives the next best types
      */
     public record DatacenterSizing(
             String datacenter,

@@ -8,6 +8,8 @@ import io.convoy.program.cost.sizing.Sizing.SizingRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Computes how many nodes of a machine type one datacenter needs.
@@ -43,66 +45,82 @@ record SizingRules(Workload workload, List<MachineType> oldNodes, int racks, dou
                 && (workload.architecture().isEmpty() || workload.architecture().equals(type.architecture()));
     }
 
-    /** Returns the number of nodes of this type that each requirement needs. The caller takes the maximum. */
-    List<SizingRule> listRules(MachineType type) {
-        List<SizingRule> rules = new ArrayList<>();
-        rules.add(new SizingRule(
+    /**
+     * An amount that the nodes must provide together.
+     *
+     * @param perNode what one node provides; empty if the requirement does not concern its type
+     * @param isPerRack whether each rack has an equal share, however few nodes it has, as with replicas of the data
+     */
+    record Requirement(
+            String name,
+            double needed,
+            Function<MachineType, Optional<Double>> perNode,
+            boolean isPerRack,
+            String reason) {
+
+        Optional<SizingRule> applyTo(MachineType type) {
+            // The tolerance keeps a rounding error from adding a node.
+            return perNode.apply(type)
+                    .map(capacity -> new SizingRule(name, (int) Math.ceil(needed / capacity - 1e-9), reason));
+        }
+    }
+
+    List<Requirement> listRequirements() {
+        List<Requirement> rules = new ArrayList<>();
+        rules.add(new Requirement(
                 "replicas",
                 Math.max(workload.replicas(), racks),
+                type -> Optional.of(1.0),
+                false,
                 "A replication factor of " + workload.replicas() + " in " + Plurals.format(racks, "rack")));
-        workload.dataBytes().ifPresent(bytes -> addDataRules(rules, type, bytes * growth));
-        addComputeRules(rules, type);
+        workload.dataBytes().ifPresent(bytes -> addDataRules(rules, bytes * growth));
+        addComputeRules(rules);
         workload.peakNetworkBytes()
-                .ifPresent(bytes -> rules.add(divide(
+                .ifPresent(bytes -> rules.add(new Requirement(
                         "network",
                         bytes * growth / survivingShare(),
-                        type.networkMbps().orElseThrow() * BYTES_PER_MEGABIT,
+                        type -> type.networkMbps().map(megabits -> megabits * BYTES_PER_MEGABIT),
+                        false,
                         "The measured peak of " + format(bytes) + "/s with headroom" + describeFailure())));
         return rules;
     }
 
-    private void addDataRules(List<SizingRule> rules, MachineType type, double bytes) {
-        type.localDiskGb()
-                .ifPresent(gigabytes -> rules.add(divide(
-                        "disk",
-                        bytes,
-                        gigabytes * PriceList.BYTES_PER_GB * workload.maxDiskShare(),
-                        format(bytes) + " with headroom may fill " + Math.round(workload.maxDiskShare() * 100)
-                                + " % of the disks")));
+    private void addDataRules(List<Requirement> rules, double bytes) {
+        rules.add(new Requirement(
+                "disk",
+                bytes,
+                type -> type.localDiskGb()
+                        .map(gigabytes -> gigabytes * PriceList.BYTES_PER_GB * workload.maxDiskShare()),
+                true,
+                format(bytes) + " with headroom may fill " + Math.round(workload.maxDiskShare() * 100)
+                        + " % of the disks"));
         double maxPerNode =
                 switch (workload.kind()) {
                     case CASSANDRA -> 2 * TIB;
                     case KAFKA -> 8 * TIB;
                 };
-        rules.add(divide(
+        rules.add(new Requirement(
                 "data per node",
                 bytes,
-                maxPerNode,
+                type -> Optional.of(maxPerNode),
+                true,
                 "A node holds at most " + format(maxPerNode) + ", so that it can be replaced in hours"));
     }
 
-    private void addComputeRules(List<SizingRule> rules, MachineType type) {
+    private void addComputeRules(List<Requirement> rules) {
         double vcpus = oldNodes.stream().mapToDouble(MachineType::vcpus).sum();
         double memory = oldNodes.stream().mapToDouble(MachineType::memoryGib).sum();
         if (workload.peakCpuShare().isEmpty()) {
-            rules.add(divide(
-                    "CPU",
-                    vcpus,
-                    type.vcpus(),
-                    "The load is not measured, so today's " + Math.round(vcpus) + " vCPUs are kept"));
-            rules.add(divide(
-                    "memory",
-                    memory,
-                    type.memoryGib(),
-                    "The load is not measured, so today's " + Math.round(memory) + " GiB of memory are kept"));
+            rules.add(requireVcpus(
+                    vcpus, "The load is not measured, so today's " + Math.round(vcpus) + " vCPUs are kept"));
+            rules.add(requireMemory(
+                    memory, "The load is not measured, so today's " + Math.round(memory) + " GiB of memory are kept"));
             return;
         }
         double busy = vcpus * workload.peakCpuShare().get();
         double needed = busy * growth / survivingShare() / MAX_CPU_SHARE;
-        rules.add(divide(
-                "CPU",
+        rules.add(requireVcpus(
                 needed,
-                type.vcpus(),
                 String.format(
                         Locale.ROOT,
                         "The measured peak of %.1f vCPUs with headroom may use %.0f %% of the processors%s",
@@ -110,10 +128,8 @@ record SizingRules(Workload workload, List<MachineType> oldNodes, int racks, dou
                         MAX_CPU_SHARE * 100,
                         describeFailure())));
         double memoryPerVcpu = Math.min(MEMORY_GIB_PER_VCPU, memory / vcpus);
-        rules.add(divide(
-                "memory",
+        rules.add(requireMemory(
                 needed * memoryPerVcpu,
-                type.memoryGib(),
                 String.format(Locale.ROOT, "Each vCPU that is needed gets %.1f GiB", memoryPerVcpu)));
     }
 
@@ -129,9 +145,12 @@ record SizingRules(Workload workload, List<MachineType> oldNodes, int racks, dou
         return racks == 1 ? "" : " while one of " + racks + " racks is down";
     }
 
-    private static SizingRule divide(String name, double needed, double perNode, String reason) {
-        // The tolerance keeps a rounding error from adding a node.
-        return new SizingRule(name, (int) Math.ceil(needed / perNode - 1e-9), reason);
+    private static Requirement requireVcpus(double vcpus, String reason) {
+        return new Requirement("CPU", vcpus, type -> Optional.of(type.vcpus()), false, reason);
+    }
+
+    private static Requirement requireMemory(double gibibytes, String reason) {
+        return new Requirement("memory", gibibytes, type -> Optional.of(type.memoryGib()), false, reason);
     }
 
     private static ByteSize format(double bytes) {

@@ -16,6 +16,7 @@ import io.convoy.program.simulation.forecast.LimitCost;
 import io.convoy.program.simulation.forecast.ProgramPatcher;
 import io.convoy.program.simulation.forecast.ProgramProposer;
 import io.convoy.program.simulation.forecast.ProposalOptions;
+import io.convoy.program.simulation.forecast.WaveLabelWarnings;
 import io.convoy.program.simulation.run.Scenario;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -108,6 +109,10 @@ public class WhatIfService {
             throw Refusal.conflict("There is no cluster to put into a wave: import an inventory first");
         }
         return ProgramProposer.propose(fleet, applications.loadLatest().applications(), base, options);
+    }
+
+    public List<String> listLabelWarnings(Program program) {
+        return WaveLabelWarnings.list(program, listFleet());
     }
 
     /** Returns the stored migration program with each wave's clusters listed in the fastest order that was found. */

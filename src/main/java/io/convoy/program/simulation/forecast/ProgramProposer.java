@@ -15,10 +15,10 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * wave of a few small clusters. Production follows the other environments, in waves of its own. Within each, tiers
  * keep their order, and small clusters go first. Clusters that share a ZooKeeper ensemble stay in one wave and migrate one at a time.
  *
- * <p>Clusters with the label {@code wave} get that wave, and the others follow them.
+ * <p>Clusters with the label {@code wave} get that wave, and the others follow them. A cluster whose label
+ * cannot be read gets none.
  */
 public final class ProgramProposer {
 
@@ -57,13 +58,13 @@ public final class ProgramProposer {
                 .orElse(Math.max(MIN_DEFAULT_WAVE_SIZE, Math.min(MAX_DEFAULT_WAVE_SIZE, fleet.size() / 4)));
         List<ClusterGroup> groups = ClusterGroup.formGroups(
                 fleet.stream()
-                        .filter(cluster -> findLabelledWave(cluster).isEmpty())
+                        .filter(cluster -> WaveLabel.findText(cluster).isEmpty())
                         .toList(),
                 applications,
                 waveSize);
         groups.sort(Comparator.comparingInt((ClusterGroup group) -> tiers.rank(group.clusters()))
                 .thenComparingLong(ClusterGroup::risk));
-        Map<String, List<SchedulingSubject>> waves = new LinkedHashMap<>(groupByLabel(fleet));
+        Map<String, List<SchedulingSubject>> waves = groupByLabel(fleet, base);
         for (boolean isProduction : List.of(false, true)) {
             List<ClusterGroup> stage = groups.stream()
                     .filter(group -> group.isProduction() == isProduction)
@@ -123,26 +124,19 @@ public final class ProgramProposer {
     }
 
     /** Returns the labelled waves: pilots first, then by their numbers and names. */
-    private static Map<String, List<SchedulingSubject>> groupByLabel(List<SchedulingSubject> fleet) {
-        Map<String, List<SchedulingSubject>> waves =
-                new TreeMap<>(Comparator.comparing((String name) -> !name.startsWith("pilot"))
-                        .thenComparing(ProgramProposer::numberOf)
-                        .thenComparing(Comparator.naturalOrder()));
-        fleet.forEach(cluster -> findLabelledWave(cluster)
-                .ifPresent(name ->
-                        waves.computeIfAbsent(name, key -> new ArrayList<>()).add(cluster)));
+    private static Map<String, List<SchedulingSubject>> groupByLabel(List<SchedulingSubject> fleet, Program base) {
+        Map<WaveLabel, List<SchedulingSubject>> sorted = new TreeMap<>(WaveLabel.ORDER);
+        fleet.forEach(cluster -> WaveLabel.findText(cluster)
+                .flatMap(text -> WaveLabel.parse(text, base))
+                .ifPresent(label ->
+                        sorted.computeIfAbsent(label, key -> new ArrayList<>()).add(cluster)));
+        // Spellings of one wave, such as "W2" and "Wave 02", share the first one's name.
+        Map<String, String> names = new HashMap<>();
+        Map<String, List<SchedulingSubject>> waves = new LinkedHashMap<>();
+        sorted.forEach((label, clusters) -> waves.computeIfAbsent(
+                        names.computeIfAbsent(label.position(), key -> label.name()), key -> new ArrayList<>())
+                .addAll(clusters));
         return waves;
-    }
-
-    /** Turns the labels {@code 2} and {@code Wave 2} into the name {@code wave-2}. */
-    private static Optional<String> findLabelledWave(SchedulingSubject cluster) {
-        return cluster.traits().valuesIn(Dimension.ofLabel("wave")).stream()
-                .map(label -> label.toLowerCase(Locale.ROOT)
-                        .replaceAll("[^a-z0-9]+", "-")
-                        .replaceAll("^-|-$", ""))
-                .filter(name -> !name.isEmpty())
-                .map(name -> Character.isDigit(name.charAt(0)) ? "wave-" + name : name)
-                .findFirst();
     }
 
     private static BigInteger numberOf(String wave) {

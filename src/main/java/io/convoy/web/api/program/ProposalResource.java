@@ -7,6 +7,7 @@ import io.convoy.program.rules.model.Program;
 import io.convoy.program.scheduling.service.ProgramService;
 import io.convoy.program.scheduling.timeline.WhatIfService;
 import io.convoy.program.simulation.forecast.ProposalOptions;
+import io.convoy.program.simulation.forecast.WaveLabelWarnings;
 import io.convoy.web.api.http.BooleanQueryParameter;
 import io.convoy.web.api.http.RequiresPermission;
 import io.smallrye.common.annotation.Blocking;
@@ -58,7 +59,9 @@ class ProposalResource {
             @QueryParam("waveSize") @Nullable String waveSize,
             @QueryParam("tierOrder") @Nullable String tierOrder,
             @QueryParam("workingHours") @Nullable String workingHours) {
-        return ProgramSerializer.toYaml(propose(keepWaves, ProposalOptions.parse(waveSize, tierOrder, workingHours)));
+        Program proposal = propose(keepWaves, ProposalOptions.parse(waveSize, tierOrder, workingHours));
+        return WaveLabelWarnings.toYamlComments(whatIfService.listLabelWarnings(proposal))
+                + ProgramSerializer.toYaml(proposal);
     }
 
     private Program propose(@Nullable String keepWaves, ProposalOptions options) {

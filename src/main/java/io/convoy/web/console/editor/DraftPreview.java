@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param saved the saved program's schedule
  * @param timeline the saved program's timeline
  */
-record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Timeline timeline) {
+record DraftPreview(
+        List<String> changes, Trial trial, ProgramSchedule saved, Timeline timeline, List<String> labelWarnings) {
 
     private static final int MAX_LISTED = 8;
 
@@ -96,6 +97,7 @@ record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Ti
                                 .stream())
                 .sorted()
                 .toList()));
+        warnings.addAll(abbreviate(labelWarnings));
         warnings.addAll(abbreviate(figures().missedCutovers()));
         return warnings;
     }

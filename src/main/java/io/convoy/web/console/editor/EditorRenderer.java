@@ -122,7 +122,11 @@ class EditorRenderer {
         }
         DraftChartLoader.DraftChart chart = charts.load(draft.program(), trial, page);
         DraftPreview preview = trial.map(result -> new DraftPreview(
-                        outline.listChangesFrom(saved.program()), result, chart.saved(), chart.timeline()))
+                        outline.listChangesFrom(saved.program()),
+                        result,
+                        chart.saved(),
+                        chart.timeline(),
+                        whatIf.listLabelWarnings(draft.program())))
                 .orElse(null);
         List<String> clusterNames = fleet.listClusters().stream()
                 .map(cluster -> cluster.name().value())

@@ -53,6 +53,7 @@ record TargetChoice(String move, String provider, String region, String kafkaStr
             retargeted.stream()
                     .map(result.path("clusters")::get)
                     .filter(cluster -> !kafkaStrategy.isEmpty()
+                            && cluster.has("target")
                             && cluster.path("kind").asText().equals("kafka"))
                     .forEach(cluster -> cluster.withObjectProperty("target").put("strategy", kafkaStrategy));
             return ImportSources.of(result.toString().getBytes(StandardCharsets.UTF_8), ImportFormat.JSON);

@@ -32,8 +32,15 @@ record RuleOutcome(RuleReport report) {
                 .limit(MAX_ROWS)
                 .map(cluster -> new Row(
                         cluster.name().value(),
-                        cluster.newDatacenters().stream()
-                                .map(RuleOutcome::describe)
+                        cluster.target().stream()
+                                .flatMap(target -> target.datacenters().stream())
+                                .map(planned -> describe(planned.datacenter())
+                                        + planned.diskSize()
+                                                .map(size -> ", disks of " + size.toDiskString())
+                                                .orElse("")
+                                        + " (today "
+                                        + Plurals.format(
+                                                cluster.findSourceOf(planned).nodeCount(), "node") + ")")
                                 .toList(),
                         cluster.access().map(RuleOutcome::describe).orElse(""),
                         changes.getOrDefault(cluster.name(), List.of())))

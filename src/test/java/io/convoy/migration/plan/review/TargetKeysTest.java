@@ -47,6 +47,7 @@ import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.TwoClusterStep.LeaveGroups;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.StopService;
+import io.convoy.migration.provision.NodeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -249,7 +250,10 @@ class TargetKeysTest {
                 effects.add(KafkaConnection.forSide(nodes, nodes.destination().name()));
             } else if (step instanceof StopService stop) {
                 effects.add(TestServiceApis.findBeforeAndAfterMove(cluster, stop.service()));
-            } else if (step instanceof ProvisionNodes) {
+            } else if (step instanceof ProvisionNodes order) {
+                order.nodes()
+                        .forEach(node -> effects.add(
+                                NodeOrder.of(cluster, order, node).placement().diskBytes()));
                 effects.add(Provisioning.of(cluster).provisioner());
             }
             for (String waiver : trial.after().target().orElseThrow().waivers().keySet()) {

@@ -24,14 +24,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterSizerTest {
     private final ClusterSizer sizer = new ClusterSizer(prices("disk,gcp,,0.1"), 20);
 
-    /** The old side has 6 nodes with 48 vCPUs. Twelve of type "half" cost 1 % less than six of type "same", which is within the tolerance. */
+    /** The old side has 6 nodes with 48 vCPUs. Twelve of type "half" cost 1 % less than six of type "same", but the number is kept. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         cassandra | 1TiB  |                                        | 3 | 6 × same  | CPU
         cassandra | 1TiB  | architecture: arm64                    | 3 | 12 × half | CPU
         cassandra | 9TiB  |                                        | 3 | 6 × dense | data per node
         kafka     | 9TiB  |                                        | 3 | 6 × dense | CPU
-        cassandra | 1TiB  | peak-cpu: 10%                          | 3 | 3 × half  | replicas
+        cassandra | 1TiB  | peak-cpu: 10%                          | 3 | 6 × half  | replicas
         cassandra | 2TiB  | peak-cpu: 10%                          | 3 | 6 × half  | disk
         cassandra | 1TiB  | peak-cpu: 40%                          | 3 | 6 × same  | CPU
         cassandra | 1TiB  | peak-cpu: 40%                          | 2 | 8 × same  | CPU

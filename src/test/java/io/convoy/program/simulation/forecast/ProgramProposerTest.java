@@ -9,6 +9,7 @@ import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ApplicationsReader;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.model.Program;
+import io.convoy.program.rules.model.Wave;
 import io.convoy.program.rules.selection.ClusterTraits;
 import io.convoy.program.rules.selection.Dimension;
 import io.convoy.program.rules.selection.SchedulingSubject;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProgramProposerTest {
 
@@ -103,6 +105,56 @@ class ProgramProposerTest {
         assertThat(ProgramProposer.propose(fleet).waves())
                 .extracting(wave -> wave.name() + wave.clusters())
                 .containsExactly("pilot[c3]", "wave-2[c2, c4]", "wave-10[c0]", "wave-11[c1]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Out of scope", "TBD", "?", "3?", "2 or 3", "Not before 2027", "x"})
+    void anUnreadableLabelGivesNoWaveAndAQuestion(String text) {
+        List<SchedulingSubject> fleet = List.of(labelled("a", "1", "staging"), labelled("b", text, "production"));
+        Program program = ProgramProposer.propose(fleet);
+
+        assertThat(program.waves())
+                .extracting(wave -> wave.name() + wave.clusters())
+                .containsExactly("wave-1[a]");
+        assertThat(WaveLabelWarnings.list(program, fleet))
+                .singleElement()
+                .asString()
+                .contains("b: ", "'" + text + "'");
+    }
+
+    @Test
+    void aLabelMayNameAWaveOfTheProgram() {
+        Program base = Program.EMPTY.withWaves(List.of(Wave.of("wave-1", List.of()), Wave.of("blue", List.of())));
+        List<SchedulingSubject> fleet =
+                List.of(labelled("a", "2", "staging"), labelled("b", "Blue", "staging"), labelled("c", "1", "staging"));
+
+        assertThat(ProgramProposer.propose(fleet, List.of(), base, ProposalOptions.DEFAULT)
+                        .waves())
+                .extracting(Wave::name)
+                .containsExactly("wave-1", "blue", "wave-2");
+    }
+
+    @Test
+    void labelsThatContradictTheProgramOrPutProductionFirstAreReported() {
+        SchedulingSubject production = labelled("b", "4", "production");
+        Program program = ProgramProposer.propose(List.of(labelled("a", "Wave 3", "staging"), production));
+
+        assertThat(WaveLabelWarnings.list(program, List.of(labelled("a", "W3", "staging"), production)))
+                .isEmpty();
+        assertThat(WaveLabelWarnings.list(program, List.of(labelled("a", "Wave 10", "staging"), production)))
+                .satisfiesExactly(
+                        warning -> assertThat(warning).contains("a: ", "'Wave 10'", "wave-3"),
+                        warning -> assertThat(warning).contains("b: ", "before a staging"));
+    }
+
+    private static SchedulingSubject labelled(String name, String wave, String environment) {
+        return new SchedulingSubject(
+                new ClusterName(name),
+                new ClusterTraits(
+                        Map.of(Dimension.ofLabel("wave"), Set.of(wave), Dimension.ENVIRONMENT, Set.of(environment))),
+                3,
+                0,
+                Duration.ofHours(6));
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@
 - {key: 'datacenters.controllers', given: {datacenters: [{racks: null, nodes: [{name: n1, rack: r1}], controllers: [{name: c1, rack: r1}]}]}, change: {datacenters: [{controllers: [{address: 127.9.9.9}]}]}}
 - {key: 'cutover', given: {cutover: gate}, change: {cutover: {webhook: 'env:ORDERS_HOOK'}}}
 - {key: 'cutover', given: {cutover: {webhook: 'env:ORDERS_HOOK'}}, change: {cutover: {secret: 'env:ORDERS_HOOK_KEY'}}}
+- {key: 'datacenters.diskSize', change: {datacenters: [{diskSize: 500GiB}]}}
 - {key: 'clientsQuiet', change: {clientsQuiet: 1h}}
 - {key: 'longestFreeze', change: {longestFreeze: 1h}}
 - {key: 'longestDowntime', change: {longestDowntime: 5m}}
