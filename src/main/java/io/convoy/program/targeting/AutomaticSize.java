@@ -11,6 +11,7 @@ import io.convoy.program.cost.prices.Location;
 import io.convoy.program.cost.sizing.ClusterSizer;
 import io.convoy.program.cost.sizing.Sizing.DatacenterSizing;
 import io.convoy.program.cost.sizing.Sizing.MachineChoice;
+import io.convoy.program.cost.sizing.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ record AutomaticSize(Cluster cluster, ClusterSizer sizer, Set<String> notes) {
     TargetDatacenter apply(TargetDatacenter planned, boolean hasFixedCount, Optional<TargetDatacenter> approved) {
         Datacenter source = cluster.findSourceOf(planned);
         Datacenter target = planned.datacenter();
+        notes.addAll(Workload.of(cluster, source).problems());
         DatacenterSizing sizing = sizer.size(cluster.withSections(
                         cluster.profile(),
                         cluster.datacenters(),

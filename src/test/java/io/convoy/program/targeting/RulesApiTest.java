@@ -152,7 +152,8 @@ class RulesApiTest {
         String table =
                 "cluster,kind,version,provider,region,nodes,Wave,Target Region,Customer\n%1$s,kafka,3.9.2,aws,us-east-1,3,Out of scope,TBC,Contoso Ltd\n%1$s-b,kafka,3.9.2,aws,us-east-1,3,,,contoso ltd"
                         .formatted(name);
-        String page = given().multiPart("file", "fleet.csv", table.getBytes(UTF_8))
+        String page = given().header("Sec-Fetch-Site", "same-origin")
+                .multiPart("file", "fleet.csv", table.getBytes(UTF_8))
                 .post("/ui/import")
                 .asString()
                 .replace("&#39;", "'");

@@ -17,7 +17,7 @@ public final class ClusterKindDetector {
     private static final Pattern RELATED_WORD =
             Pattern.compile("(?i)cas|kaf|ssandra|confluent|strimzi|msk|kraft|broker|controller|seed|node");
 
-    private static final Pattern PRODUCT_NAME = Pattern.compile("\\p{L}[\\p{L}\\d ._-]{1,63}");
+    private static final Pattern PRODUCT_NAME = Pattern.compile("[A-Za-z][A-Za-z\\d ._-]{1,63}");
 
     private ClusterKindDetector() {}
 

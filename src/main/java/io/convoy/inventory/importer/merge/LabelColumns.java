@@ -3,6 +3,8 @@ package io.convoy.inventory.importer.merge;
 import io.convoy.inventory.targets.NewDatacenters;
 import io.convoy.inventory.targets.Remarks;
 import io.convoy.inventory.targets.TargetField;
+import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -52,12 +54,15 @@ public final class LabelColumns {
             TargetField.NODES.label(),
             TargetField.ZONES.label());
 
+    private static final Pattern EXPONENT = Pattern.compile("\\d(\\.\\d{1,15})?[eE][+-]?0?\\d");
+
     private LabelColumns() {}
 
     /** Returns the label for a header, or for a column's name in a mapping. */
     public static Optional<String> findLabel(String header) {
-        String normalized =
-                IGNORED_IN_HEADERS.matcher(header.toLowerCase(Locale.ROOT)).replaceAll("");
+        String normalized = IGNORED_IN_HEADERS
+                .matcher(toNarrow(header).toLowerCase(Locale.ROOT))
+                .replaceAll("");
         return HEADER_PATTERNS.entrySet().stream()
                 .filter(entry -> entry.getValue().matcher(normalized).matches())
                 .map(Map.Entry::getKey)
@@ -81,11 +86,20 @@ public final class LabelColumns {
     /** Respells numbers as their labels need them, such as a load under the header {@code Peak CPU (%)}. */
     public static String normalizeCell(String label, String header, String cell) {
         if (WHOLE_NUMBERS.contains(label)) {
-            return cell.replaceFirst("^(\\d+)[.,]00?$", "$1");
+            return toNarrow(cell).replaceFirst("^(\\d+)[.,]00?$", "$1");
         }
         if (!label.equals("peak-cpu")) {
             return cell;
         }
-        return cell.replace(',', '.') + (header.contains("%") && cell.matches("[\\d.,]+") ? "%" : "");
+        String number = toNarrow(cell).replace(',', '.');
+        if (EXPONENT.matcher(number).matches()) {
+            number = new BigDecimal(number).toPlainString();
+        }
+        return number + (toNarrow(header).contains("%") && number.matches("[\\d.]+") ? "%" : "");
+    }
+
+    /** Replaces the full-width digits and brackets of East Asian keyboards. */
+    private static String toNarrow(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC);
     }
 }

@@ -145,7 +145,7 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
      * label. A misspelled {@code environment} column, for example, would make staging clusters default to production.
      */
     void reportLikelyTypo(String label, Column intended, ProblemCollector problems) {
-        if (!label.startsWith(LABEL_PREFIX)) {
+        if (stripLabelPrefix(label).equals(label)) {
             problems.add(
                     locateCell(labels.getOrDefault(label, 0), problems),
                     "Unknown column " + Quoted.of(label) + ": did you mean '" + intended.header()
@@ -158,6 +158,8 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
     }
 
     static String stripLabelPrefix(String header) {
-        return header.startsWith(LABEL_PREFIX) ? header.substring(LABEL_PREFIX.length()) : header;
+        return header.regionMatches(true, 0, LABEL_PREFIX, 0, LABEL_PREFIX.length())
+                ? header.substring(LABEL_PREFIX.length())
+                : header;
     }
 }

@@ -54,7 +54,7 @@ public record DocumentNode(SourceItem item) {
 
     /** Returns the value as a non-negative integer, or 0 if it is not one. */
     public int intValue() {
-        return text().matches("\\d{1,9}") ? Integer.parseInt(text()) : 0;
+        return text().matches("\\d{1,9}(\\.0+)?") ? (int) Double.parseDouble(text()) : 0;
     }
 
     /**

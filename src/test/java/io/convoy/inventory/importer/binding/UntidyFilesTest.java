@@ -8,7 +8,10 @@ import io.convoy.common.base.Refusal;
 import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,6 +58,26 @@ class UntidyFilesTest {
         assertThat(TestFiles.listProblems(table.replace("airflow", "kakfa"), ImportFormat.CSV)
                         .toString())
                 .contains("'kakfa'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Peak CPU (%),4.05E+01", "Peak CPU （％）,４０．５", "LABEL:peak-cpu,40.5%"})
+    void aLoadIsReadAsSpreadsheetsWriteIt(String header, String cell) {
+        assertThat(read(HEADER + "," + header + "\nbus,kafka,3.9.2,aws,r,2," + cell, ImportFormat.CSV)
+                        .fleet()
+                        .clusters()
+                        .get(0)
+                        .labels())
+                .containsEntry("peak-cpu", "40.5%");
+    }
+
+    @Test
+    void aToolMayWriteACountWithAPoint() throws IOException {
+        String state = Files.readString(Path.of("inventory/samples/terraform-state.json"));
+
+        assertThat(read(state.replaceAll("\": ?\\d+(?=[,}])", "$0.0"), ImportFormat.TERRAFORM)
+                        .fleet())
+                .isEqualTo(read(state, ImportFormat.TERRAFORM).fleet());
     }
 
     @Test
