@@ -57,10 +57,7 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
      * short-lived tombstones, only the loss of an old node therefore counts: the new side may have a row's last copies.
      */
     boolean canRepairMissedRows(String keyspace, boolean keepsTombstones, OpenLosses open) {
-        return open.losses().stream()
-                        .anyMatch(loss -> keepsTombstones
-                                || (loss.cause() == PossibleLoss.Cause.LOST_STORAGE
-                                        && loss.datacenter().equals(step.source())))
+        return open.losses().stream().anyMatch(loss -> keepsTombstones || isLostSource(loss))
                 && isCopyFinished(keyspace)
                 && PartSelection.of(step, Optional.of(scope), keyspace)
                         .percent()
@@ -83,6 +80,28 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
             case FEWER_NODES, UNRECORDED -> true;
             default -> false;
         });
+    }
+
+    /**
+     * Returns whether the new replicas may agree on rows that only a lost old node had: after a repair or a replacement, or if
+     * each quorum read repairs them all.
+     */
+    boolean mayHaveSpreadRowsOfLostNode(String keyspace, OpenLosses open) {
+        boolean isQuorumWhole = scopes.snapshot()
+                .findKeyspace(keyspace)
+                .filter(found -> found.replication().replicasIn(step.datacenter()) == 2)
+                .isPresent();
+        return open.losses().stream().anyMatch(this::isLostSource)
+                && (isQuorumWhole
+                        || scope.repair().isPresent()
+                        || open.losses().stream()
+                                .anyMatch(loss ->
+                                        loss.needsRepair() && loss.datacenter().equals(step.datacenter())));
+    }
+
+    private boolean isLostSource(PossibleLoss loss) {
+        return loss.cause() == PossibleLoss.Cause.LOST_STORAGE
+                && loss.datacenter().equals(step.source());
     }
 
     void recordPassedComparison() {

@@ -90,7 +90,8 @@ record PartitionReconciler(
                 trust.canRepairMissedRows(first.keyspace(), keepsTombstones(first.keyspace(), first.table()), open)
                         ? tokens
                         : Set.of());
-        if (!trust.hasPassedComparison(first.keyspace())) {
+        if (!trust.hasPassedComparison(first.keyspace())
+                && !trust.mayHaveSpreadRowsOfLostNode(first.keyspace(), open)) {
             listOfSameTable(first, parts)
                     .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
                     .forEach(across::remove);
