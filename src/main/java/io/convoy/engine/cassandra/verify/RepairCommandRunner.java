@@ -117,7 +117,7 @@ final class RepairCommandRunner {
         tablesFingerprints.clear();
         List<LedgerCommand> nextCommands = selectNextCommands(ledgers, liveNodes, maxRunning);
         boolean mayStream = kind == RepairCommand.Kind.REPAIR;
-        if (mayStream && !nextCommands.isEmpty() && streams.requestStart().isEmpty()) {
+        if (mayStream && !nextCommands.isEmpty() && !streams.requestRepair()) {
             nextCommands = List.of();
         }
         nextCommands.forEach(entry -> entry.ledger()

@@ -127,6 +127,13 @@ public record FreezeCycle(
         return min(remaining.dividedBy(2), longestFreeze.dividedBy(4));
     }
 
+    /** Returns whether a repair command that starts now may outlast this freeze. A postponed gap holds no command back. */
+    public boolean isTooLateForRepair(Duration longestFreeze, Instant now) {
+        Duration length = Duration.between(since, until);
+        return length.compareTo(longestFreeze) <= 0
+                && now.plus(min(LEASE_TIME, length.dividedBy(2))).isAfter(until);
+    }
+
     /** Returns the duration of a copy together with its gaps, provided that no job extends them. */
     public static Duration addGaps(Duration copyTime, Duration longestFreeze) {
         Duration windDown = windDownOf(longestFreeze);

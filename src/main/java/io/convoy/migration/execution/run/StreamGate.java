@@ -19,6 +19,11 @@ public interface StreamGate {
      */
     Optional<Duration> requestStart();
 
+    /** Asks to start repair commands, which cannot be sized to the remaining time. */
+    default boolean requestRepair() {
+        return requestStart().isPresent();
+    }
+
     /** Reports whether a stream that the caller has started may still be running. */
     default void reportRunning(boolean isRunning) {}
 

@@ -1,7 +1,9 @@
 package io.convoy.migration.execution.steps;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.migration.execution.notes.FreezeCycle;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.schema.freeze.StreamActivity;
 import java.time.Duration;
@@ -39,6 +41,20 @@ final class CycleGate implements StreamGate {
             }
         }
         return Optional.of(scope.findCallTime()).filter(time -> wait.isEmpty() && !time.isZero());
+    }
+
+    @Override
+    public boolean requestRepair() {
+        if (requestStart().isEmpty()) {
+            return false;
+        }
+        wait = findFrozenCycle()
+                .filter(cycle -> scope.usesGuardrails() && cycle.isTooLateForRepair(scope.longestFreeze(), scope.now()))
+                .map(cycle -> new Outcome.Waiting(
+                        Progress.unmeasured("The repair continues after the pause for schema changes, which begins in "
+                                + DurationText.format(Duration.between(scope.now(), cycle.until()))),
+                        FreezeSchemaHandler.POLL_INTERVAL));
+        return wait.isEmpty();
     }
 
     @Override
