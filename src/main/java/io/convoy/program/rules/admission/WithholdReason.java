@@ -6,6 +6,7 @@ import io.convoy.program.rules.model.Wave;
 import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.rules.windows.AgreedCutover;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -49,7 +50,12 @@ public sealed interface WithholdReason {
         @Override
         public Reason reason() {
             String action = state == WaveState.PAUSED ? "resume" : "start";
-            return new Reason("Its wave " + wave.name() + " is " + state, "convoy wave " + action + " " + wave.name());
+            return new Reason(
+                    "Its wave " + wave.name() + " is "
+                            + (state == WaveState.PLANNED
+                                    ? "not started"
+                                    : state.name().toLowerCase(Locale.ROOT)),
+                    "convoy wave " + action + " " + wave.name());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.convoy.program.scheduling.state;
 
-import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.RunReport.StepReport;
 import java.util.List;
@@ -20,8 +19,7 @@ public record RunPosition(int step, int steps, String phase, String title, doubl
         StepReport current = steps.get(state.step());
         double stepFraction = state.direction() == RunState.Direction.BACK
                 ? 0
-                : current.attempts().stream()
-                        .filter(Attempt::isOpen)
+                : current.attempts().stream().reduce((earlier, later) -> later).stream()
                         .flatMap(attempt -> attempt.progress().stream())
                         .mapToDouble(progress -> progress.fraction().orElse(0))
                         .max()

@@ -50,6 +50,7 @@ public record PageView(
     private static final DateTimeFormatter FULL_FORMAT =
             DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm:ss zzz", Locale.UK);
     private static final DateTimeFormatter SHORT_FORMAT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm zzz", Locale.UK);
+    private static final DateTimeFormatter SECOND_FORMAT = DateTimeFormatter.ofPattern("d MMM HH:mm:ss", Locale.UK);
     private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.UK);
     private static final DateTimeFormatter SHORT_DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM", Locale.UK);
     private static final Duration JUST_NOW_THRESHOLD = Duration.ofSeconds(5);
@@ -92,6 +93,10 @@ public record PageView(
     /** Renders an instant like {@code Thu 17 Dec 14:05 CET}, in the user's time zone. */
     public RawString at(Instant instant) {
         return timeElement(instant, SHORT_FORMAT.format(instant.atZone(zone)), "moment");
+    }
+
+    public RawString second(Instant instant) {
+        return timeElement(instant, SECOND_FORMAT.format(instant.atZone(zone)), "moment");
     }
 
     /** Renders an instant like {@code 17 Dec 2026}, for times that are not known to the minute. */

@@ -47,7 +47,7 @@ public record StateStyle(String icon, String colour, String word) {
             case HELD -> new StateStyle("held", "held", label);
             case PAUSED -> new StateStyle("paused", "warn", label);
             case NEEDS_ATTENTION -> new StateStyle("attention", "bad", label);
-            case BLOCKED -> new StateStyle("locked", "bad", label);
+            case BLOCKED -> new StateStyle("locked", "warn", label);
             case ROLLING_BACK -> new StateStyle("back", "warn", label);
             case ROLLED_BACK -> new StateStyle("back", "back", label);
             case ABANDONED -> new StateStyle("abandoned", "bad", label);

@@ -117,7 +117,7 @@ class ClusterAdmissionTest {
 
         assertThat(findWithholdReason("a", ClusterAdmission.decideAll(roster, paused))
                         .description())
-                .isEqualTo("Its wave pilot is PAUSED: convoy wave resume pilot");
+                .isEqualTo("Its wave pilot is paused: convoy wave resume pilot");
     }
 
     @Test
