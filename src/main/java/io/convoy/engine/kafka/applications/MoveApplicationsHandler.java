@@ -21,7 +21,9 @@ import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,21 +36,23 @@ import java.util.stream.Stream;
 @Singleton
 class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
 
-    private static final Duration FAST_POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String READERS_TITLE = "Move the consumers";
     private static final String READERS_QUESTION = "May the applications that write move now?";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final ApplicationCatalog catalog;
+    private final Clock clock;
     private final Function<StepContext, ClusterPair> clusterFactory;
 
     @Inject
     MoveApplicationsHandler(
-            ApplicationCatalog catalog, KafkaConnections connections, MirrorMakerReconciler reconciler) {
-        this(catalog, context -> new LiveClusterPair(connections, reconciler, context));
+            ApplicationCatalog catalog, KafkaConnections connections, MirrorMakerReconciler reconciler, Clock clock) {
+        this(catalog, context -> new LiveClusterPair(connections, reconciler, context), clock);
     }
 
-    MoveApplicationsHandler(ApplicationCatalog catalog, Function<StepContext, ClusterPair> clusterFactory) {
+    MoveApplicationsHandler(
+            ApplicationCatalog catalog, Function<StepContext, ClusterPair> clusterFactory, Clock clock) {
+        this.clock = clock;
         this.catalog = catalog;
         this.clusterFactory = clusterFactory;
     }
@@ -122,7 +126,15 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         return StepObjection.waivable("offsets", step.destination(), reason);
     }
 
-    private static Outcome summarize(CutoverPoll poll, List<ApplicationMover> movers) {
+    private static Stream<Instant> listWriterStops(CutoverPoll poll) {
+        return poll.graph().applications().stream()
+                .filter(ApplicationUse::isWriter)
+                .map(poll::moveOf)
+                .filter(move -> move.stage() == ApplicationMove.Stage.STOPPED)
+                .map(ApplicationMove::since);
+    }
+
+    private Outcome summarize(CutoverPoll poll, List<ApplicationMover> movers) {
         MoveApplications step = poll.step();
         StepContext context = poll.context();
         movers.forEach(ApplicationMover::publishWayBack);
@@ -139,8 +151,9 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 && movers.stream().noneMatch(ApplicationMover::isInTransit)) {
             movers.forEach(ApplicationMover::defer);
         }
-        Duration interval =
-                movers.stream().anyMatch(ApplicationMover::needsFastPolls) ? FAST_POLL_INTERVAL : POLL_INTERVAL;
+        Duration interval = movers.stream().anyMatch(ApplicationMover::needsFastPolls)
+                ? FastPolls.chooseDelay(context.now(), clock.instant(), listWriterStops(poll))
+                : POLL_INTERVAL;
         Outcome outcome = ApplicationCutover.summarize(
                 context,
                 poll.graph().applications().stream().map(ApplicationUse::name).toList(),

@@ -27,7 +27,9 @@ import io.convoy.migration.plan.model.PlannedService;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -89,7 +91,7 @@ final class CutoverRig {
 
     Outcome poll() {
         beforePoll.run();
-        return new MoveApplicationsHandler(name -> applications, clusterFactory)
+        return new MoveApplicationsHandler(name -> applications, clusterFactory, Clock.fixed(now, ZoneOffset.UTC))
                 .advance(
                         new MoveApplications(
                                 OLD,

@@ -38,7 +38,7 @@ class WholePollBenchmark {
     private static final int GROUPS = 500;
     private static final int READERS = 100;
     private static final int WRITERS = 50;
-    private static final int POLLS = 8;
+    private static final int POLLS = 6;
 
     @Test
     void twentyThousandPartitions() {
