@@ -117,9 +117,9 @@ public final class ApplicationGraph {
         return dependencies.computeIfAbsent(application.name(), name -> {
             Set<String> ordered = listOrderedWrites(application);
             return select(other -> !Collections.disjoint(ordered, other.writes())
-                    || (needsStop(application)
-                            && needsStop(other)
-                            && !Collections.disjoint(application.groups(), other.groups()))
+                    || (!Collections.disjoint(application.groups(), other.groups())
+                            && needsStop(application)
+                            && needsStop(other))
                     || followsByTopics(application, other));
         });
     }
