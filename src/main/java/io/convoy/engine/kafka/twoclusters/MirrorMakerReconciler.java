@@ -192,17 +192,15 @@ public class MirrorMakerReconciler {
         Cluster cluster = context.cluster();
         return ExistingTarget.of(cluster).isPresent()
                 ? Optional.empty()
-                : createUpdater(cluster, MirrorSettings.SETTINGS_SYNC)
+                : new WorkerSettingUpdater(
+                                provisionerOf.apply(cluster),
+                                () -> settingReader.apply(cluster, MirrorSettings.SETTINGS_SYNC),
+                                backoff)
                         .update(
                                 workers,
                                 MirrorSettings.SETTINGS_SYNC,
                                 "so that it no longer copies topic settings",
                                 context);
-    }
-
-    private WorkerSettingUpdater createUpdater(Cluster cluster, String connectorKey) {
-        return new WorkerSettingUpdater(
-                provisionerOf.apply(cluster), () -> settingReader.apply(cluster, connectorKey), backoff);
     }
 
     private static List<NodeOrder> listOrders(StepContext context) {
