@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.connection;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.HostResolver;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
@@ -200,6 +201,7 @@ public class KafkaConnections implements KafkaConnector {
     }
 
     /** Writes the records, and waits until all in-sync replicas have them. */
+    @NeedsNoProof("It writes only MirrorMaker's settings and positions, to that MirrorMaker's own topics.")
     void send(KafkaConnection connection, List<ProducerRecord<byte[], byte[]>> records) {
         try (Producer<byte[], byte[]> producer = createProducer(connection, "all", API_TIMEOUT)) {
             for (var result : records.stream().map(producer::send).toList()) {
