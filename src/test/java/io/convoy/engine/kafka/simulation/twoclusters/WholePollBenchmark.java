@@ -7,7 +7,10 @@ import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ApplicationCatalog;
 import io.convoy.inventory.applications.ClientPatterns;
 import io.convoy.inventory.model.Owner;
+import io.convoy.migration.execution.applications.ApplicationAnswer;
 import io.convoy.migration.execution.runner.Runner;
+import io.convoy.migration.execution.store.JsonNotes;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.triggers.FiredTrigger;
 import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.simulation.LongMove;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,8 +64,13 @@ class WholePollBenchmark {
                     .isLessThan(Duration.ofHours(6)));
         }
         grow(world.estate.source);
-        measure("warm-up", world.estate, convoy);
-        measure("readers are asked to stop", world.estate, convoy);
+        measure("warm-up", world.estate, convoy, poll -> {});
+        measure("readers are asked to stop", world.estate, convoy, poll -> {});
+        measure(
+                "each poll releases a reader",
+                world.estate,
+                convoy,
+                poll -> stop("reader" + poll, world.estate.source, convoy));
     }
 
     private static List<Application> listApplications() {
@@ -99,7 +108,21 @@ class WholePollBenchmark {
         }
     }
 
-    private static void measure(String situation, Estate estate, SimulatedConvoy convoy) {
+    private static void stop(String reader, RecordCluster source, SimulatedConvoy convoy) {
+        source.groups.forEach((name, group) -> {
+            if (name.startsWith(reader + ".")) {
+                List.copyOf(group.commits.keySet())
+                        .forEach(partition -> group.commit(partition, source.getLog(partition).end));
+                group.leave();
+            }
+        });
+        JsonNotes notes = convoy.get(NoteStore.class).open(convoy.id());
+        ApplicationAnswer.submit(
+                notes, reader, ApplicationAnswer.Kind.DONE, "", SimulatedConvoy.OPERATOR, VirtualTime.now());
+        convoy.get(NoteStore.class).save(convoy.id(), notes);
+    }
+
+    private static void measure(String situation, Estate estate, SimulatedConvoy convoy, IntConsumer beforePoll) {
         List<Long> millis = new ArrayList<>();
         for (int poll = 0; poll < POLLS; poll++) {
             estate.source
@@ -108,6 +131,7 @@ class WholePollBenchmark {
             estate.worker.scheduleCopy();
             Instant next = VirtualTime.now().plusSeconds(10);
             VirtualTime.advanceTo(() -> next);
+            beforePoll.accept(poll);
             long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             convoy.get(Runner.class).poll(new FiredTrigger(convoy.id(), "benchmark"));
             millis.add((ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before) / 1_000_000);
