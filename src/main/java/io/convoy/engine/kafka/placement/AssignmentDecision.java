@@ -99,8 +99,16 @@ public record AssignmentDecision(
                         .filter(factor -> factor != existing.size())
                         .isPresent()
                 && !Set.copyOf(partition.reportedReplicas().assigned()).equals(brokersOf(observed, partition))
+                && !isReturning(partition)
                 && !isOnTheWay(partition, from, to, lostBrokers)
                 && !(isReversed && isOnTheWay(partition, to, from, lostBrokers));
+    }
+
+    /** A failed leader trial restores the original replicas. Kafka keeps the others until all of those are in sync. */
+    private boolean isReturning(PartitionState partition) {
+        Set<BrokerId> staying = new HashSet<>(partition.reportedReplicas().assigned());
+        return staying.removeAll(partition.reportedReplicas().removing())
+                && staying.equals(brokersOf(isReversed ? to : from, partition));
     }
 
     /**
