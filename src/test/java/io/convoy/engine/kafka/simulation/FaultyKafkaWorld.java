@@ -170,6 +170,16 @@ final class FaultyKafkaWorld implements World {
             haveOwnersBeenAsked = true;
             operator.orElseThrow().restartClients(shape.listRestartedEarly(clients), true);
         }
+        if (!kafka.topics.containsKey("orders")
+                && !shape.listRestartedEarly(clients).isEmpty()) {
+            // No broker shows a forgotten producer that has nothing to write to.
+            operator.orElseThrow()
+                    .restartClients(
+                            clients.all.stream()
+                                    .filter(client -> client.topic.equals("orders") && client.restarts == 0)
+                                    .toList(),
+                            true);
+        }
         if (invariants.listFaults().isEmpty()) {
             clientList.check(message);
         }
