@@ -12,6 +12,7 @@ import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import jakarta.inject.Singleton;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  *   <li>If the {@link UnprovenRanges} have ranges that are due, the proof compares the datacenters again.
  * </ol>
  *
- * <p>The proof does not apply to a rollback, and to the start of stopped clients only after a {@link DisturbedDowntime}.
+ * <p>The start of stopped clients needs this only after a {@link DisturbedDowntime}. A rollback has only the {@link RollbackCatchUp}.
  */
 @Singleton
 final class MissedWritesProof implements ClientGateProof {
@@ -83,13 +84,16 @@ final class MissedWritesProof implements ClientGateProof {
     @Override
     public boolean appliesTo(ClientGate gate, Position position) {
         return ClientCutover.find(position)
-                .filter(cutover -> !cutover.isRollback())
+                .filter(cutover -> !cutover.isRollback() || gate.action() != ClientGate.Action.START)
                 .isPresent();
     }
 
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
+        if (cutover.isRollback()) {
+            return new RollbackCatchUp(cutover, clusterAccess, context).check();
+        }
         Optional<Watch> stored = context.notes().find(noteKey(context));
         if (gate.action() == ClientGate.Action.START
                 && stored.isEmpty()
@@ -137,7 +141,8 @@ final class MissedWritesProof implements ClientGateProof {
     /** An open gate already shows that no node of either datacenter is down, or is known to have lost a hint. */
     @Override
     public Optional<String> findReturnObstacle(Position position, StepContext context) {
-        if (position.findClientGate().orElseThrow().action() == ClientGate.Action.START) {
+        if (position.direction() == RunState.Direction.BACK
+                || position.findClientGate().orElseThrow().action() == ClientGate.Action.START) {
             return Optional.empty();
         }
         ClientCutover back =
