@@ -68,7 +68,10 @@ final class UnprovenRangesWatcher implements RunWatcher {
                                 .map(StepTrait.Rebuilds::datacenter),
                         position.startedSteps(VerifyDatacenter.class).map(VerifyDatacenter::datacenter))
                 .collect(Collectors.toSet());
-        if (datacenters.isEmpty()
+        // The freeze waits for all nodes, so the record knows them even if they fail as the copy begins.
+        if ((datacenters.isEmpty()
+                        && position.currentSteps().stream()
+                                .noneMatch(step -> step.traits().has(StepTrait.Flag.FREEZES_SCHEMA)))
                 || ahead.stream()
                         .noneMatch(step ->
                                 step instanceof VerifyDatacenter || step instanceof CassandraStep.SetReplication)) {
