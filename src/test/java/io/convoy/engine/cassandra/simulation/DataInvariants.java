@@ -42,6 +42,7 @@ final class DataInvariants {
     private final Map<Application, Map<SampleRow, Cell>> readable = new HashMap<>();
     private final Map<String, Map<SampleRow, Cell>> dueByNewDatacenter = new HashMap<>();
     private final Set<Cell> destroyedDeletions = new HashSet<>();
+    private final Set<Cell> deletionsDueAtWithdrawal = new HashSet<>();
     private int checkedPlacement = -1;
 
     /** Creates the invariants. The predicate tells for which keyspaces the plan warns that deleted rows can come back. */
@@ -99,13 +100,19 @@ final class DataInvariants {
     }
 
     /**
-     * A replica that was down for longer than the hint window gets another site's value as a hint, but not its later deletion.
+     * A replica can get a value as a hint, while the hint of its later deletion is past the window or lost in a crash.
      * A move cannot prevent that where the clients already are. It must bring the deletion before it withdraws the old replicas.
      */
     private boolean isOvertakenUnderClients(SampleRow row, Cell deletion, Application application) {
-        return cluster.hints.overtakenDeletions.contains(deletion)
-                && !deletion.isOlderThan(VirtualTime.since(application.movedAt))
-                && !ring.listReplicas(row, application.origin).isEmpty();
+        if (!cluster.hints.overtakenDeletions.contains(deletion)
+                || deletion.isOlderThan(VirtualTime.since(application.movedAt))) {
+            return false;
+        }
+        if (ring.listReplicas(row, application.origin).isEmpty()) {
+            return !deletionsDueAtWithdrawal.contains(deletion);
+        }
+        deletionsDueAtWithdrawal.add(deletion);
+        return true;
     }
 
     /** Returns whether a quorum read can contradict a version. Hints from the given time on count as delivered. */
