@@ -21,6 +21,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.NestedStep;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.runner.RunService;
@@ -147,7 +148,11 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
     }
 
     private static NoteKey<ComparisonMemory> memoryKey(VerifyDatacenter comparison, StepContext context) {
-        String kind = comparison.standstill().orElse(false) ? "standstill" : "comparison";
+        // The scope of a repeated comparison depends on the direction, so a rollback must not finish the gate's earlier
+        // one.
+        boolean isReturn = context.direction() == RunState.Direction.BACK
+                && comparison.purpose() == VerifyDatacenter.Purpose.REPEAT;
+        String kind = comparison.standstill().orElse(false) ? "standstill" : isReturn ? "return" : "comparison";
         return COMPARISON_KEY.child(
                 context.step(), kind, comparison.datacenter(), String.join(",", comparison.keyspaces()));
     }
