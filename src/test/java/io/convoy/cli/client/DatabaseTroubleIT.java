@@ -186,7 +186,7 @@ class DatabaseTroubleIT {
                   target: {strategy: pretend,
                     datacenters: [{name: new, replaces: old, provider: lab, region: loopback, racks: [{name: r1, nodes: 3}]}]}}]}
                 """.getBytes(StandardCharsets.UTF_8));
-        URI poll = convoy.client().resolveUrl("/clusters/polled/schema-changes");
+        URI poll = convoy.client().resolveUrl("/api/v1/clusters/polled/schema-changes");
         given().get(poll).then().statusCode(200);
 
         try (Connection connection = standby.connect();
@@ -201,7 +201,7 @@ class DatabaseTroubleIT {
                 statement.execute("select pg_terminate_backend(pid) from pg_stat_activity where usename = 'convoy'");
                 return status == 503;
             });
-            given().get(convoy.client().resolveUrl("/clusters/polled/status"))
+            given().get(convoy.client().resolveUrl("/api/v1/clusters/polled/status"))
                     .then()
                     .statusCode(503);
             statement.execute("alter role convoy login");

@@ -29,7 +29,7 @@ record BenchStatements(TestPostgres postgres) {
     /** Describes the rates since the reset: the totals, and then the most frequent statements. */
     String describe(double seconds) throws SQLException {
         double all = 0;
-        double boundaries = 0;
+        double transactions = 0;
         StringBuilder frequent = new StringBuilder();
         try (Connection connection = postgres.connect();
                 Statement statement = connection.createStatement();
@@ -38,8 +38,8 @@ record BenchStatements(TestPostgres postgres) {
             while (rows.next()) {
                 double rate = rows.getLong(1) / seconds;
                 String query = rows.getString(3).replaceAll("\\s+", " ");
-                all += rate;
-                boundaries += query.matches("BEGIN|COMMIT|ROLLBACK") ? rate : 0;
+                all += query.matches("BEGIN|COMMIT|ROLLBACK") ? 0 : rate;
+                transactions += query.equals("BEGIN") ? rate : 0;
                 if (rows.getRow() <= 20) {
                     frequent.append(
                             String.format(Locale.ROOT, "%n  %6.1f/s %6.2f ms %.130s", rate, rows.getDouble(2), query));
@@ -47,7 +47,11 @@ record BenchStatements(TestPostgres postgres) {
             }
         }
         return String.format(
-                Locale.ROOT, "%.1f statements/s, of which %.1f BEGIN and COMMIT%s", all, boundaries, frequent);
+                Locale.ROOT,
+                "%.1f statements/s, plus BEGIN and COMMIT of %.1f transactions/s%s",
+                all,
+                transactions,
+                frequent);
     }
 
     private void execute(String sql) throws SQLException {

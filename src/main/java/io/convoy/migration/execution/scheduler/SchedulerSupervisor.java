@@ -10,7 +10,6 @@ import io.convoy.migration.execution.store.RunStore;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.scheduler.Scheduler;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -52,7 +51,7 @@ class SchedulerSupervisor {
     private final QuartzRunTriggers triggers;
     private final LegacyQueue legacyQueue;
     private final StandbySwitch standbySwitch;
-    private final Scheduler recurringScheduler;
+    private final RecurringJobs recurringJobs;
     private final IdleMode idleMode;
     private final StoppableThread thread = new StoppableThread("scheduler-supervisor");
     private long activeCycles;
@@ -62,7 +61,7 @@ class SchedulerSupervisor {
             DatabaseClock clock,
             DatabaseOutageReporter outages,
             RunScheduler runScheduler,
-            Scheduler recurringScheduler,
+            RecurringJobs recurringJobs,
             RunPoller poller,
             QuartzRunTriggers triggers,
             LegacyQueue legacyQueue,
@@ -73,7 +72,7 @@ class SchedulerSupervisor {
         this.runScheduler = runScheduler;
         this.triggers = triggers;
         this.legacyQueue = legacyQueue;
-        this.recurringScheduler = recurringScheduler;
+        this.recurringJobs = recurringJobs;
         this.idleMode = idleMode;
         this.standbySwitch = new StandbySwitch(() -> runScheduler.start(poller::poll), runScheduler::standby);
     }
@@ -102,7 +101,7 @@ class SchedulerSupervisor {
                 } while (thread.sleep(INTERVAL));
             } finally {
                 DedicatedConnections.discard(connection);
-                setFiringRecurringJobs(false);
+                recurringJobs.setFiring(false);
             }
         } catch (SQLException e) {
             outages.recordFailure(new DatabaseFailure(e));
@@ -130,17 +129,9 @@ class SchedulerSupervisor {
         legacyQueue.setActive(isOlderReleaseAlive);
         boolean isActive = standbySwitch.update(clock.localClockOffset(), isOlderReleaseAlive);
         election.setCandidate(isActive);
-        setFiringRecurringJobs(isActive && isElected);
+        recurringJobs.setFiring(isActive && isElected);
         if (isActive && !idleMode.isIdle()) {
             maintainTriggers(activeCycles++);
-        }
-    }
-
-    private void setFiringRecurringJobs(boolean shouldFire) {
-        if (shouldFire && !recurringScheduler.isRunning()) {
-            recurringScheduler.resume();
-        } else if (!shouldFire && recurringScheduler.isRunning()) {
-            recurringScheduler.pause();
         }
     }
 
