@@ -1,6 +1,5 @@
 package io.convoy.engine.kafka.planning;
 
-import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.kafka.measurements.MeasurementSteps;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
@@ -102,7 +101,7 @@ public final class MirrorMakerPlanBuilder {
         findings.addAll(CompressionFindings.of(migration));
         timestampFinding().ifPresent(findings::add);
         retentionFinding().ifPresent(findings::add);
-        findings.addAll(workers.throttleFindings());
+
         findings.addAll(migration.isIntoExisting() ? workers.findingsForOwnMachines() : workers.findings());
         workers.findShortTombstoneRetention(migration.topics()).ifPresent(findings::add);
         if (!mirror.listRequiredSecrets().isEmpty()) {
@@ -221,11 +220,7 @@ public final class MirrorMakerPlanBuilder {
                                 "mirror",
                                 "mirror-topics",
                                 "Wait until nearly all records are copied",
-                                new MirrorTopics(
-                                        source,
-                                        target,
-                                        MAX_LAG_RECORDS,
-                                        mirror.findThrottle().map(ByteSize::bytes)),
+                                new MirrorTopics(source, target, MAX_LAG_RECORDS),
                                 workers.estimateCopyTime())
                         .withReason("Consumers that move earlier would find fewer records than they have already read.")
                         .notUndone("This step changes nothing."),

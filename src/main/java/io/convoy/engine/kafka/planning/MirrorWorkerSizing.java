@@ -20,14 +20,8 @@ import java.util.Optional;
  * @param brokerCount the number of destination brokers; each broker's machine can host one worker
  * @param dataSize the size of the source, counting one replica of each partition
  * @param writeRate the bytes per second that producers add, which the workers must copy as well
- * @param limit the bytes per second that the throttle allows all old brokers together
  */
-record MirrorWorkerSizing(
-        int workerCount, int brokerCount, ByteSize dataSize, ByteSize writeRate, Optional<ByteSize> limit) {
-
-    MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize, ByteSize writeRate) {
-        this(workerCount, brokerCount, dataSize, writeRate, Optional.empty());
-    }
+record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize, ByteSize writeRate) {
 
     /**
      * The assumed throughput of one worker. It is conservative, because a worker decompresses and recompresses every
@@ -51,17 +45,12 @@ record MirrorWorkerSizing(
                 migration
                         .sourceState()
                         .map(TwoClusterMigration.SourceState::writeRate)
-                        .orElse(new ByteSize(0)),
-                mirror.findThrottle().flatMap(rate -> migration
-                        .sourceState()
-                        .map(snapshot -> new ByteSize(
-                                rate.bytes() * snapshot.view().brokers().size()))));
+                        .orElse(new ByteSize(0)));
     }
 
     /** A plan that cannot catch up is blocked, and shows the time for the present data alone. */
     Duration estimateCopyTime() {
-        long rate = Math.min(throughput(), limit.map(ByteSize::bytes).orElse(Long.MAX_VALUE));
-        return STARTUP_TIME.plusSeconds(dataSize.bytes() / (rate - (rate > writeRate.bytes() ? writeRate.bytes() : 0)));
+        return STARTUP_TIME.plusSeconds(dataSize.bytes() / (throughput() - (canCatchUp() ? writeRate.bytes() : 0)));
     }
 
     private long throughput() {
@@ -95,22 +84,9 @@ record MirrorWorkerSizing(
                                 + DurationText.format(needed) + "."));
     }
 
-    List<Finding> throttleFindings() {
-        return limit
-                .filter(rate -> rate.compareTo(writeRate) <= 0)
-                .map(rate -> new Finding(
-                        Severity.BLOCKER,
-                        "target.throttle",
-                        "Producers have lately written " + writeRate + " a second, and the throttle allows MirrorMaker "
-                                + rate + ". It would never catch up.",
-                        "Raise or remove it."))
-                .stream()
-                .toList();
-    }
-
     List<Finding> findings() {
         MirrorWorkerSizing recommended = new MirrorWorkerSizing(
-                Math.min(brokerCount, countWorkersForOneDay()), brokerCount, dataSize, writeRate, limit);
+                Math.min(brokerCount, countWorkersForOneDay()), brokerCount, dataSize, writeRate);
         if (!canCatchUp()) {
             return List.of(
                     placementFinding(),

@@ -1,6 +1,5 @@
 package io.convoy.engine.kafka.twoclusters;
 
-import io.convoy.common.base.ByteSize;
 import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.model.TopicDefinition;
@@ -103,11 +102,6 @@ public record MirrorSettings(TwoClusterMigration migration) {
                 String.valueOf(countTasks()),
                 "topics",
                 Objects.requireNonNull(worker.settings().get(topicFilterKey())));
-    }
-
-    /** Returns the bytes per second that each old broker may send to the workers. */
-    public Optional<ByteSize> findThrottle() {
-        return migration.nodes().cluster().target().flatMap(MigrationTarget::throttle);
     }
 
     int countTasks() {

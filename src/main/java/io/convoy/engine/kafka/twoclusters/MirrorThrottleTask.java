@@ -14,7 +14,6 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
-import io.convoy.migration.plan.model.StepTrait;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,10 +50,8 @@ final class MirrorThrottleTask implements BackgroundTask, RunWatcher {
             return;
         }
         MirrorSettings mirror = MirrorMakerReconciler.mirrorSettingsOf(context.cluster());
-        Optional<Long> planned = position.plan().outline().stream(StepTrait.Throttled.class)
-                .flatMap(step -> step.planned().stream())
-                .findFirst();
-        Optional<Long> rate = Tuning.findThrottle(context.notes(), planned)
+
+        Optional<Long> rate = Tuning.findThrottle(context.notes(), Optional.empty())
                 .filter(any -> position.direction() == RunState.Direction.FORWARD);
         Optional<AppliedThrottle> last = context.notes().find(KEY);
         if (last.filter(applied -> applied.isCurrent(rate, mirror.countTasks(), context.now()))

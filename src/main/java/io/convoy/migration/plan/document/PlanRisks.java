@@ -58,6 +58,7 @@ final class PlanRisks {
                 "client",
                 "quiet time",
                 "network",
+                "retention",
                 "listeners",
                 "certificates",
                 "compression",

@@ -5,7 +5,6 @@ import static io.convoy.migration.plan.document.StepPhrases.brokers;
 import static io.convoy.migration.plan.document.StepPhrases.code;
 import static io.convoy.migration.plan.document.StepPhrases.codes;
 
-import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.DurationText;
 import io.convoy.inventory.model.KafkaService;
 import io.convoy.migration.plan.document.StepDescription.ClientImpact;
@@ -153,11 +152,7 @@ final class TwoClusterStepDescriptions {
                             + code(s.destination())
                             + (s.behind() == 0
                                     ? ", up to the last record."
-                                    : ", except for at most " + s.behind() + " records.")
-                            + s.throttleBytesPerSecond()
-                                    .map(rate -> " Quotas limit each old broker to sending it " + new ByteSize(rate)
-                                            + " a second.")
-                                    .orElse(""),
+                                    : ", except for at most " + s.behind() + " records."),
                     s -> "kafka-get-offsets.sh" + bootstrapOption(s.source()) + "; kafka-get-offsets.sh"
                             + bootstrapOption(s.destination()),
                     new ClientImpact("The source brokers send all their data once."),

@@ -177,18 +177,11 @@ public sealed interface TwoClusterStep extends Step {
      * Waits until MirrorMaker has copied every partition of the source to the destination.
      *
      * @param behind the maximum remaining lag in records, or 0 to require a complete copy
-     * @param throttleBytesPerSecond what each old broker may send to MirrorMaker in the whole run; only the first such step has it
      */
-    record MirrorTopics(String source, String destination, long behind, Optional<Long> throttleBytesPerSecond)
-            implements TwoClusterStep {
-
-        public MirrorTopics(String source, String destination, long behind) {
-            this(source, destination, behind, Optional.empty());
-        }
-
+    record MirrorTopics(String source, String destination, long behind) implements TwoClusterStep {
         @Override
         public StepTraits traits() {
-            return StepTraits.of(Flag.RELIES_ON_MIRROR, new StepTrait.Throttled(throttleBytesPerSecond));
+            return StepTraits.of(Flag.RELIES_ON_MIRROR, new StepTrait.Throttled(Optional.empty()));
         }
     }
 

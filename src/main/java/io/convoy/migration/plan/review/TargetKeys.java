@@ -100,11 +100,12 @@ public final class TargetKeys implements PlanCheck {
                     .used(IF_REPLACING, CASSANDRA)
                     .otherwise(NO_CUTOVER, SET_REPLACES),
             TargetKey.of("throttle", target -> target.throttle().isPresent())
-                    .used(ALWAYS, CASSANDRA, SHARED, MIRROR_MAKER)
+                    .used(ALWAYS, CASSANDRA, SHARED)
                     .used(IF_CONSISTENT_REBUILD, K8SSANDRA)
                     .otherwise(
-                            "Convoy does not limit the rate of a standard rebuild, and drain-out copies nothing.",
-                            "Remove it. To limit a rebuild, use 'rebuild: consistent'."),
+                            "It does not limit MirrorMaker or a standard rebuild, and drain-out" + " copies nothing.",
+                            "Remove it. To limit MirrorMaker, use 'convoy tune' during the run, which sets consumer_byte_rate quotas. To limit a"
+                                    + " rebuild, use 'rebuild: consistent'."),
             TargetKey.of(
                             "provisioner",
                             target -> target.provisioning().provisioner().isPresent())

@@ -9,7 +9,6 @@ import io.convoy.migration.plan.model.Finding.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MirrorWorkerSizingTest {
@@ -28,7 +27,6 @@ class MirrorWorkerSizingTest {
     void workersThatAreSlowerThanTheProducersBlockThePlan() {
         assertBlocked(new MirrorWorkerSizing(1, 30, MUCH, BUSY).findings(), "'mirrorWorkers: 8'");
         assertBlocked(new MirrorWorkerSizing(1, 1, MUCH, BUSY).findings(), "2 or more brokers");
-        assertBlocked(new MirrorWorkerSizing(8, 30, MUCH, BUSY, Optional.of(BUSY)).throttleFindings(), "Raise");
         assertBlocked(new MirrorWorkerSizing(1, 0, MUCH, BUSY).findingsForOwnMachines(), "target.workers: 8");
         assertThat(new MirrorWorkerSizing(8, 30, MUCH, BUSY).findings())
                 .extracting(Finding::severity)

@@ -18,7 +18,7 @@ import io.convoy.engine.cassandra.ring.TopologyYaml;
 import io.convoy.engine.k8ssandra.planning.TestK8ssandraPlans;
 import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.model.MigrationNodes;
-import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
+import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.planning.TestKafkaPlans;
 import io.convoy.engine.kafka.services.TestServiceApis;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
@@ -189,15 +189,16 @@ class TargetKeysTest {
     }
 
     @Test
-    void aSketchOfADrainOutWarnsOfTheThrottle() throws IOException {
-        Cluster cluster = importEntry(readEntry("demo-kafka", "payments", "strategy: kafka-drain-out"))
+    void aSketchOfMirrorMakerWarnsOfTheThrottleAndNamesAQuota() throws IOException {
+        Cluster cluster = importEntry(readEntry("demo-kafka", "payments", "strategy: kafka-mirror-maker"))
                 .orElseThrow();
-        ChangePlan sketch = DrainOutPlanBuilder.build(
+        ChangePlan sketch = MirrorMakerPlanBuilder.build(
                 "fleet", new TwoClusterMigration(MigrationNodes.of(cluster), Optional.empty()));
 
         assertThat(new TargetKeys().checkPlan(cluster, sketch)).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.WARNING);
             assertThat(finding.subject()).isEqualTo("target.throttle");
+            assertThat(finding.remedy()).contains("consumer_byte_rate");
         });
     }
 
