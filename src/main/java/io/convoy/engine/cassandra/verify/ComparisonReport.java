@@ -236,17 +236,23 @@ record ComparisonReport(
                 .flatMap(ComparisonScope::previousStartedAt)
                 .map(startedAt -> startedAt.truncatedTo(ChronoUnit.SECONDS).toString())
                 .orElse("");
+        String exception =
+                memory.scope().map(ComparisonScope::nodesWithPossibleLoss).equals(selection.nodes())
+                        ? ""
+                        : ", except for the repaired nodes";
         if (selection.nodes().isPresent() && comparedParts == 0) {
             return (comparesTrees ? "The Merkle trees of " : "The rows of ") + keyspace
                     + " were not compared again: since " + previousStartText
-                    + " no node has counted a lost hint. This assumes that hints were not truncated, paused or switched off in between"
+                    + " no node has counted a lost hint" + exception
+                    + ". This assumes that hints were not truncated, paused or switched off in between"
                     + describeSingleTables(keyspace)
                     + (rows.subranges() == 0 ? "" : ". " + rows.rows() + " rows were read again and are equal");
         }
         String scopeClause = selection
                 .nodes()
                 .map(nodes -> " where " + String.join(", ", new TreeSet<>(nodes))
-                        + " have a replica; no hint for another node was counted as lost since " + previousStartText)
+                        + " have a replica; no hint for another node was counted as lost since " + previousStartText
+                        + exception)
                 .orElse("");
         String equality = comparedParts == 0 && rows.subranges() > 0
                 ? rows.rows() + " rows of " + keyspace + " are equal as a quorum of each datacenter reads them"

@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.baseline.OpenLosses;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Defines whether a comparison of two datacenters covers all data, or only what may have diverged since an earlier
@@ -111,6 +112,16 @@ record ComparisonScope(
     Optional<Set<String>> findNodesToCompare(String keyspace) {
         return previousStartedAt
                 .filter(startedAt -> !fullyComparedKeyspaces.contains(keyspace))
-                .map(startedAt -> nodesWithPossibleLoss);
+                .map(startedAt -> nodesWithPossibleLoss.stream()
+                        .filter(node -> !isCopiedAgain(node, keyspace))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** A repair with the old replicas is enough for the clients. The full pass before the deletion compares its result. */
+    private boolean isCopiedAgain(String hostId, String keyspace) {
+        return isProvisional()
+                && repair.filter(first -> first.hostIds().contains(hostId)
+                                && first.keyspacesWithSource().contains(keyspace))
+                        .isPresent();
     }
 }

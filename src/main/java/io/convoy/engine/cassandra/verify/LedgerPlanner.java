@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A new address changes nothing, because commands are planned from the nodes' positions in {@link
  *       CommandCoverage#hosts}.
- *   <li>A replaced node's commands are repeated.
+ *   <li>A replaced node's commands are repeated, unless the unproven ranges call for that later.
  *   <li>If tokens were added, a finished keyspace repeats the commands of new nodes, and an unfinished one starts again.
  * </ul>
  *
@@ -39,7 +39,28 @@ record LedgerPlanner(
         Set<String> nodes,
         Set<String> coordinators,
         PartSelection selection,
-        Optional<RingBatch> batch) {
+        Optional<RingBatch> batch,
+        boolean repeatsReplacedNodes) {
+
+    LedgerPlanner(
+            RepairClusterSnapshot snapshot,
+            Keyspace keyspace,
+            Set<String> nodes,
+            Set<String> coordinators,
+            PartSelection selection,
+            Optional<RingBatch> batch) {
+        this(snapshot, keyspace, nodes, coordinators, selection, batch, true);
+    }
+
+    /** Plans for a comparison, which is followed by another for each node that was replaced meanwhile. */
+    static LedgerPlanner forComparison(
+            RepairClusterSnapshot snapshot,
+            Keyspace keyspace,
+            Set<String> nodes,
+            Set<String> coordinators,
+            PartSelection selection) {
+        return new LedgerPlanner(snapshot, keyspace, nodes, coordinators, selection, Optional.empty(), false);
+    }
 
     /** Returns whether the progress is complete for the present ring. This reads nothing from the cluster. */
     boolean isComplete(KeyspaceRepairProgress progress) {
@@ -87,6 +108,7 @@ record LedgerPlanner(
             IntStream.range(0, commands.size()).forEach(ledger::markCompleted);
         }
         IntStream.range(0, hosts.size())
+                .filter(position -> repeatsReplacedNodes || !hasSameRanges)
                 .filter(position -> !previous.hosts().contains(current.hosts().get(position)))
                 .forEach(position -> ledger.reopenCommandsOf(hosts.get(position).address()));
         ledger.setCoverage(current);

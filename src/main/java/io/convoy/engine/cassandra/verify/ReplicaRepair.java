@@ -145,13 +145,12 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
                 .flatMap(name -> snapshot.findKeyspace(name).stream())
                 .filter(keyspace -> hasReplicasToRepair(step, keyspace)
                         && !keyspace.tables().isEmpty())
-                .map(keyspace -> new LedgerPlanner(
+                .map(keyspace -> LedgerPlanner.forComparison(
                         snapshot,
                         keyspace,
                         snapshot.addressesIn(listDatacenters(step, keyspace)),
                         snapshot.addressesIn(List.of(step.datacenter())),
-                        new PartSelection(Optional.empty(), Optional.of(hostIds)),
-                        Optional.empty()))
+                        new PartSelection(Optional.empty(), Optional.of(hostIds))))
                 .filter(planner -> Optional.ofNullable(progress.get(keyOf(planner)))
                         .filter(KeyspaceRepairProgress::isComplete)
                         .isEmpty())

@@ -22,13 +22,12 @@ record TreeComparison(String key, LedgerPlanner planner, List<String> tables, Do
             Keyspace keyspace, VerifyDatacenter step, ComparisonScope scope, RepairClusterSnapshot snapshot) {
         String name = keyspace.name();
         PartSelection selection = PartSelection.of(step, Optional.of(scope), name);
-        Function<PartSelection, LedgerPlanner> plannerFor = parts -> new LedgerPlanner(
+        Function<PartSelection, LedgerPlanner> plannerFor = parts -> LedgerPlanner.forComparison(
                 snapshot,
                 keyspace,
                 snapshot.addressesIn(List.of(step.source(), step.datacenter())),
                 snapshot.addressesIn(List.of(step.datacenter())),
-                parts,
-                Optional.empty());
+                parts);
         List<String> tables = RepairClusterSnapshot.tableNames(keyspace)
                 .filter(table -> !scope.isScanned(name, table))
                 .toList();
