@@ -160,6 +160,7 @@ final class ApplicationMover {
     }
 
     private void leavePending() {
+        FirstRequest.record(application.name(), poll.context());
         poll.store(move().enter(poll.graph().needsStop(application) ? Stage.STOPPING : Stage.RELEASED, now));
     }
 

@@ -58,7 +58,8 @@ final class ProgressReader {
             List<GroupState> committed =
                     groupNames.isEmpty() ? List.of() : clusters.readCurrentGroups(route.destination());
             groupNames.forEach(name -> groups.computeIfAbsent(name, key -> beginGroup(name, move, paces, committed)));
-            output.forEach(name -> topics.computeIfAbsent(name, key -> beginTopic(name, false, measureStop(move))));
+            output.forEach(name -> topics.computeIfAbsent(
+                    name, key -> beginTopic(name, false, FirstRequest.measureAge(move, context))));
         }
         topics.keySet().retainAll(output);
         topics.replaceAll((name, topic) -> new TopicProgress(
@@ -118,7 +119,10 @@ final class ProgressReader {
                 context.now(),
                 OffsetProgress.begin(
                         findExpectation(
-                                paces.groups(), name, move.subscriptions().containsKey(name), measureStop(move)),
+                                paces.groups(),
+                                name,
+                                move.subscriptions().containsKey(name),
+                                FirstRequest.measureAge(move, context)),
                         committed.stream()
                                 .filter(group -> group.name().equals(name))
                                 .mapToLong(GroupState::sumCommittedOffsets)
@@ -139,12 +143,6 @@ final class ProgressReader {
     private static Optional<Pace.Expectation> findExpectation(
             Map<String, Pace> paces, String name, boolean hasMembers, Duration stoppedFor) {
         return Optional.ofNullable(paces.get(name)).flatMap(pace -> pace.toExpectation(hasMembers, stoppedFor));
-    }
-
-    private Duration measureStop(ApplicationMove move) {
-        return move.stage() == ApplicationMove.Stage.STOPPED
-                ? Duration.between(move.since(), context.now())
-                : Duration.ZERO;
     }
 
     /** Adds this poll's reading, unless it has been added. */

@@ -72,9 +72,20 @@ class ApplicationProgressTest {
     }
 
     @Test
-    void aProducerThatHadFallenIdleIsAccepted() {
+    void aProducerWhoseOwnerAnswersLongAfterItsStopMustStillWrite() {
         catchUp();
         awaitObjections();
+        rig.answer("shop", "STOP");
+        rig.answer("shop", "START");
+
+        assertThat(awaitObjections()).containsExactly("progress:shop");
+    }
+
+    @Test
+    void aProducerThatHadFallenIdleBeforeItWasAskedIsAccepted() {
+        rig.beforePoll = () -> {};
+        awaitObjections();
+        catchUp();
         rig.answer("shop", "STOP");
         rig.answer("shop", "START");
 
