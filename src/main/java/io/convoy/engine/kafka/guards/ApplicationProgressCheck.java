@@ -25,7 +25,7 @@ final class ApplicationProgressCheck implements StepPrecondition {
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
         return position.findCurrentStep()
-                .filter(step -> step instanceof TwoClusterStep.AwaitWrites
+                .filter(step -> provesArrival(step, position)
                         || step instanceof GeneralStep.PointOfNoReturn
                         || beginsDeletion(step, position, context))
                 .flatMap(step -> progress.checkMovedApplications(position, context));
@@ -35,6 +35,14 @@ final class ApplicationProgressCheck implements StepPrecondition {
     @Override
     public OrderedCheck.Stage stage() {
         return OrderedCheck.Stage.FINAL;
+    }
+
+    /** Applications have been proven by the step that moved them. */
+    private static boolean provesArrival(Step step, Position position) {
+        return step instanceof TwoClusterStep.AwaitWrites
+                && position.allSteps(TwoClusterStep.MoveApplications.class)
+                        .findAny()
+                        .isEmpty();
     }
 
     private static boolean beginsDeletion(Step step, Position position, StepContext context) {
