@@ -33,7 +33,6 @@ class ExistingClusterMovesIT {
             applications:
               - {name: shop, owner: {team: sales}, clusters: [ledger], writes: [orders]}
               - {name: audit, owner: {team: finance}, clusters: [ledger], groups: [audit]}
-              - {name: lines, owner: {team: data}, clusters: [ledger], groups: [files], writes: [lines]}
             """;
 
     private final NumberProducer shop = new NumberProducer(TOPIC);
@@ -60,9 +59,7 @@ class ExistingClusterMovesIT {
 
     @Test
     void aCrashingConsumerAndAFirewalledProducerAreNamedGoBackAndMoveAtTheSecondAttempt() throws Exception {
-        ConnectWorker connect = startConnect();
-        TestConvoy convoy = rig.startConvoy(
-                "strategy: kafka-mirror-maker\nservices: [{name: files, kind: connect, url: '" + connect.url() + "'}]");
+        TestConvoy convoy = rig.startConvoy("strategy: kafka-mirror-maker");
         convoy.client().putYaml("/applications", APPLICATIONS.getBytes(StandardCharsets.UTF_8));
         RunOperator operator = RunOperator.start(convoy, 1);
         ApplicationOwners owners = new ApplicationOwners(convoy, operator);
@@ -71,7 +68,7 @@ class ExistingClusterMovesIT {
         moveCrashingConsumer(owners);
         operator.confirmCurrentStep();
         operator.followTo("move-applications");
-        moveConnect(owners, connect);
+
         moveFirewalledProducer(owners);
 
         assertSuccessWithoutLoss(operator, audit);
@@ -88,7 +85,21 @@ class ExistingClusterMovesIT {
         return connect;
     }
 
-    private static void moveConnect(ApplicationOwners owners, ConnectWorker connect) throws Exception {
+    @Test
+    void kafkaConnectMovesAsAnApplicationAndRepeatsNothing() throws Exception {
+        ConnectWorker connect = startConnect();
+        TestConvoy convoy = rig.startConvoy(
+                "strategy: kafka-mirror-maker\nservices: [{name: files, kind: connect, url: '" + connect.url() + "'}]");
+        String applications = APPLICATIONS
+                + "  - {name: lines, owner: {team: data}, clusters: [ledger], groups: [files], writes: [lines]}";
+        convoy.client().putYaml("/applications", applications.getBytes(StandardCharsets.UTF_8));
+        RunOperator operator = RunOperator.start(convoy, 1);
+        ApplicationOwners owners = new ApplicationOwners(convoy, operator);
+        operator.followTo("move-consumers");
+        owners.awaitDetail("lines", "Moves after the point of no return");
+        operator.confirmCurrentStep();
+        operator.followTo("move-applications");
+
         owners.answer("lines", "STOP", FROM, connect::stop);
         owners.answer("lines", "START", TO, () -> connect.start(NEW));
         connect.passLine("after");
