@@ -5,17 +5,15 @@ import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.model.Keyspace;
-import java.nio.ByteBuffer;
+import io.convoy.engine.cassandra.ring.Truncations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -67,11 +65,7 @@ record TableStates(Map<String, TableState> tables, long clockMillis) {
         static NodeTruncations read(CqlNode node) {
             Row row = node.queryRows("SELECT truncated_at, toUnixTimestamp(now()) FROM system.local")
                     .get(0);
-            Map<String, Long> millis = new HashMap<>();
-            // A record is a commit log position followed by the time.
-            Objects.requireNonNull(row.getMap(0, UUID.class, ByteBuffer.class))
-                    .forEach((id, bytes) -> millis.put(id.toString(), bytes.getLong(bytes.limit() - Long.BYTES)));
-            return new NodeTruncations(millis, row.getLong(1));
+            return new NodeTruncations(Truncations.decode(row), row.getLong(1));
         }
     }
 

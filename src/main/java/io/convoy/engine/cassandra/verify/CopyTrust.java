@@ -3,6 +3,8 @@ package io.convoy.engine.cassandra.verify;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.connection.NodeResponses;
+import io.convoy.engine.cassandra.ring.Truncations;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -83,20 +85,25 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
     }
 
     /**
-     * Returns whether the new replicas may agree on rows that only a lost old node had: after a repair or a replacement, or if
-     * each quorum read repairs them all.
+     * Returns whether a lost old node explains the rows that only the new side has. Streams and read repairs may have given
+     * them to every new replica, so only the nodes' records tell them from truncated rows. A replacement has no such records.
      */
-    boolean mayHaveSpreadRowsOfLostNode(String keyspace, OpenLosses open) {
-        boolean isQuorumWhole = scopes.snapshot()
-                .findKeyspace(keyspace)
-                .filter(found -> found.replication().replicasIn(step.datacenter()) == 2)
-                .isPresent();
-        return open.losses().stream().anyMatch(this::isLostSource)
-                && (isQuorumWhole
-                        || scope.repair().isPresent()
-                        || open.losses().stream()
-                                .anyMatch(loss ->
-                                        loss.needsRepair() && loss.datacenter().equals(step.datacenter())));
+    boolean canRestoreRowsOfLostNode(TablePart part, OpenLosses open) {
+        if (!isCopyFinished(part.keyspace()) || open.losses().stream().noneMatch(this::isLostSource)) {
+            return false;
+        }
+        Instant copyStart = findStartOfLiveWrites();
+        RepairClusterSnapshot snapshot = scopes.snapshot();
+        Map<String, Boolean> isTruncated = NodeResponses.queryAll(
+                        snapshot.liveNodes(),
+                        address -> Truncations.hasRecordAfter(
+                                snapshot.clusterConnections().cqlNode(address),
+                                part.keyspace(),
+                                part.table(),
+                                copyStart),
+                        scopes.executor())
+                .results();
+        return isTruncated.size() > snapshot.ring().peers().size() / 2 && !isTruncated.containsValue(true);
     }
 
     private boolean isLostSource(PossibleLoss loss) {

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  * is repaired only within each datacenter: a difference that remains then is a fault, and is not copied to the source.
  *
  * <p>The loss of an old node removes the disagreement about rows that only that node had. After one, partitions
- * are therefore also repaired across both datacenters if the new replicas disagree. So are the writes that a datacenter has
+ * are therefore also repaired across both datacenters if the new replicas disagree, or lead in a table that was not truncated.
+ * So are the writes that a datacenter has
  * missed in an event of the {@link UnprovenRanges}.
  *
  * <p>A row that still differs after a repair across the datacenters gets a second one. Trees ignore a tombstone past
@@ -90,8 +91,7 @@ record PartitionReconciler(
                 trust.canRepairMissedRows(first.keyspace(), keepsTombstones(first.keyspace(), first.table()), open)
                         ? tokens
                         : Set.of());
-        if (!trust.hasPassedComparison(first.keyspace())
-                && !trust.mayHaveSpreadRowsOfLostNode(first.keyspace(), open)) {
+        if (!trust.hasPassedComparison(first.keyspace())) {
             listOfSameTable(first, parts)
                     .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
                     .forEach(across::remove);
@@ -101,6 +101,12 @@ record PartitionReconciler(
                     .filter(token -> across.contains(token)
                             && !trust.mayHaveLostCopiedRows(listHostIds(first.keyspace(), token), open))
                     .forEach(across::remove);
+        }
+        if (trust.canRestoreRowsOfLostNode(first, open)) {
+            listOfSameTable(first, parts)
+                    .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
+                    .filter(tokens::contains)
+                    .forEach(across::add);
         }
         listOfSameTable(first, parts)
                 .flatMap(SubrangeProgress::listTokensForSecondRepair)

@@ -64,6 +64,7 @@ public final class FakeRing {
 
     public String version = "5.0.9";
     public boolean hasCounters;
+    public long truncatedMillis;
     public boolean hasView;
     public int tokensPerNode = 1;
     public long mebibytesOfRows = 1024;

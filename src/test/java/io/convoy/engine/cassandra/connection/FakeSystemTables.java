@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.connection;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.google.common.net.InetAddresses;
 import io.convoy.migration.plan.model.Replication;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,7 @@ record FakeSystemTables(FakeRing ring, FakeRing.Node node) {
                 IntStream.range(0, ring.tokensPerNode)
                         .mapToObj(index -> member.token() + (index == 0 ? "" : index))
                         .collect(Collectors.toSet())));
+        row.put("truncated_at", Map.of(ID, ByteBuffer.allocate(20).putLong(12, ring.truncatedMillis)));
         member.storageId.ifPresent(id -> row.put("stored_at", id));
         Stream.of("peer", "broadcast_address", "rpc_address", "native_address")
                 .forEach(column -> row.put(column, InetAddresses.forString(member.address)));

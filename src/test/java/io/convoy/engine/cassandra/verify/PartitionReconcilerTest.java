@@ -87,6 +87,7 @@ class PartitionReconcilerTest {
 
     @Test
     void aRowThatOnlyAReplacedOldNodeHadIsRestoredFromItsCopy() {
+        ring.truncatedMillis = NOON.toEpochMilli();
         replaceOldNode();
         doNewReplicasDisagree = true;
 
@@ -94,7 +95,15 @@ class PartitionReconcilerTest {
     }
 
     @Test
-    void aRowOnEveryNewReplicaIsNotCopiedBackAfterAReplacement() {
+    void aRowOnEveryNewReplicaIsRestoredAfterAReplacement() {
+        replaceOldNode();
+
+        assertThat(pollAndListRepairedDatacenters(NOON)).containsExactly("dc_new,dc_old");
+    }
+
+    @Test
+    void aRowOnEveryNewReplicaIsNotCopiedBackIfItsTableWasTruncated() {
+        ring.truncatedMillis = NOON.toEpochMilli();
         replaceOldNode();
 
         assertThat(pollAndListRepairedDatacenters(NOON)).containsExactly(OLD, NEW);
@@ -130,6 +139,7 @@ class PartitionReconcilerTest {
 
     private void replaceOldNode() {
         observe();
+        UnprovenRanges.find(notes).orElseThrow().recordCopyStart(NEW);
         ring.oldNode.startMillis++;
         ring.oldNode.storageId = Optional.of(2L);
     }
