@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.rebuild;
 
+import io.convoy.engine.cassandra.baseline.SkippedSources;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeResponses;
@@ -193,6 +194,8 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         new RebuildRingTracker(context.notes(), context.step()).followRing(snapshot, memory);
         RebuildState state =
                 new RebuildState(snapshot.keyspaces(), memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
+        SkippedSources.record(
+                context.notes(), step.datacenter(), snapshot.nodes().sources(), snapshot.liveNodes());
         RebuildPlan plan = planRemainingWork(snapshot, state);
         Duration callTime = context.streams().requestStart().orElse(Duration.ZERO);
         Set<String> activeNodes = plan.isComplete() && state.openCallsByNode().isEmpty()

@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.baseline.NodeHintCounts;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.SeenTransactions;
+import io.convoy.engine.cassandra.baseline.SkippedSources;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges.Purpose;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
@@ -109,8 +110,16 @@ record ComparisonScopes(
                 : new ReplicaSizes(step, snapshot, executor).findUndersizedNodes();
         return scope.afterLosses(
                 covered,
-                isPassShort(unproven) && !covered.isEmpty(),
+                isPassShort(unproven) && (!covered.isEmpty() || mayLackFailedWrites()),
                 ReplicaRepair.plan(step, unrepaired, covered.affectWholeRing(), undersized, unproven, snapshot));
+    }
+
+    private boolean mayLackFailedWrites() {
+        SkippedSources skipped = SkippedSources.load(context.notes(), step.datacenter());
+        return step.purpose() != VerifyDatacenter.Purpose.REPEAT
+                && listKeyspaces()
+                        .anyMatch(keyspace ->
+                                !keyspace.isSystem() && skipped.canHideFailedWrites(keyspace, step.source()));
     }
 
     private Optional<ComparisonScope> findExactScope(

@@ -2,8 +2,10 @@ package io.convoy.engine.cassandra.verify;
 
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.PossibleLoss;
+import io.convoy.engine.cassandra.baseline.SkippedSources;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.connection.NodeResponses;
+import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Truncations;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.RunState;
@@ -104,6 +106,17 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
                         scopes.executor())
                 .results();
         return isTruncated.size() > snapshot.ring().peers().size() / 2 && !isTruncated.containsValue(true);
+    }
+
+    /** Returns the addresses of the nodes whose rows the copy may have left out, unless a sample would repair only some. */
+    Set<String> listSkippedSources(Keyspace keyspace) {
+        SkippedSources skipped = SkippedSources.load(context.notes(), step.datacenter());
+        boolean isSampled = PartSelection.of(step, Optional.of(scope), keyspace.name())
+                .percent()
+                .isPresent();
+        return !isSampled && isCopyFinished(keyspace.name()) && skipped.canHideFailedWrites(keyspace, step.source())
+                ? skipped.addresses()
+                : Set.of();
     }
 
     private boolean isLostSource(PossibleLoss loss) {

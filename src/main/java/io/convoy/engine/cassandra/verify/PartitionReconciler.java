@@ -92,14 +92,20 @@ record PartitionReconciler(
                         ? tokens
                         : Set.of());
         if (!trust.hasPassedComparison(first.keyspace())) {
-            listOfSameTable(first, parts)
-                    .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
-                    .forEach(across::remove);
             Instant liveFrom = trust.findStartOfLiveWrites();
             listOfSameTable(first, parts)
                     .flatMap(progress -> progress.listTokensWrittenBefore(liveFrom))
                     .filter(token -> across.contains(token)
                             && !trust.mayHaveLostCopiedRows(listHostIds(first.keyspace(), token), open))
+                    .forEach(across::remove);
+            Set<String> skipped = trust.listSkippedSources(
+                    snapshot.findKeyspace(first.keyspace()).orElseThrow());
+            tokens.stream()
+                    .filter(token -> !skipped.isEmpty()
+                            && listReplicas(first.keyspace(), token).stream().anyMatch(skipped::contains))
+                    .forEach(across::add);
+            listOfSameTable(first, parts)
+                    .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
                     .forEach(across::remove);
         }
         if (trust.canRestoreRowsOfLostNode(first, open)) {
@@ -115,11 +121,15 @@ record PartitionReconciler(
         return Reconciliation.start(first, Cause.ROWS, tokens, across);
     }
 
-    private Set<String> listHostIds(String keyspace, long token) {
+    private List<String> listReplicas(String keyspace, long token) {
         NavigableMap<Long, List<String>> replicas = snapshot.readReplicasByEndToken(
                 snapshot.findKeyspace(keyspace).orElseThrow(),
                 snapshot.selectLiveNode(snapshot.addressesIn(List.of(step.datacenter()))));
-        return ReadCoordinatorSelector.findReplicas(replicas, token).stream()
+        return ReadCoordinatorSelector.findReplicas(replicas, token);
+    }
+
+    private Set<String> listHostIds(String keyspace, long token) {
+        return listReplicas(keyspace, token).stream()
                 .flatMap(address -> snapshot.ring().findPeer(address).stream())
                 .map(Peer::hostId)
                 .collect(Collectors.toSet());
