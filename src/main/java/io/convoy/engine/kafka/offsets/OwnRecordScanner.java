@@ -80,6 +80,7 @@ public record OwnRecordScanner(MirrorRoute route, TopicLogs source, TopicLogs de
         Map<PartitionId, LogSpan> copies = destination.readLogs();
         Map<PartitionId, Long> stable = destination.readStableOffsets();
         Map<String, String> copyIds = destination.readTopicIds();
+        Map<PartitionId, LogSpan> originals = source.readLogs();
         Map<String, String> sourceIds = source.readTopicIds();
         TopicOwnership ownership = TopicOwnership.load(notes).withOwnRecords(Map.of(), copyIds, copies);
         Map<String, ScanPosition> positions =
@@ -90,7 +91,14 @@ public record OwnRecordScanner(MirrorRoute route, TopicLogs source, TopicLogs de
                 .ifPresent(topic -> {
                     PartitionId original = new PartitionId(topic, copy.partition());
                     int ids = Objects.hash(sourceIds.get(topic), copyIds.get(copy.topic()));
-                    Mark end = new Mark(copied.apply(original).orElse(0L), log.end());
+                    // A position beyond the end is that of a deleted topic, and MirrorMaker will go back to the start.
+                    long sourceEnd =
+                            originals.getOrDefault(original, new LogSpan(0, 0)).end();
+                    Mark end = new Mark(
+                            copied.apply(original)
+                                    .filter(offset -> offset <= sourceEnd)
+                                    .orElse(0L),
+                            log.end());
                     ScanPosition previous = positions.get(original.toString());
                     if (previous == null || previous.ids() != ids) {
                         positions.put(original.toString(), end.toPosition(ids));
