@@ -245,7 +245,7 @@ class ExistingTargetIT {
         move.steps.provisionNodes("start-mirror");
         MirrorMakerReconciler reconciler = new MirrorMakerReconciler(PROVISIONERS, move.connections);
         await().atMost(Duration.ofMinutes(3)).until(() -> {
-            PlanPosition at = move.at("point-of-no-return", Direction.FORWARD);
+            PlanPosition at = move.at("follow-groups", Direction.FORWARD);
             new NewTopicTask(move.connections, reconciler).advance(at.position(), at.context());
             return OwnedTopics.load(move.rig.notes()).ids().containsKey("shop.late");
         });
