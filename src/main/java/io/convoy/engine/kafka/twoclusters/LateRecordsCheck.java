@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps a drain-out from asking consumers to leave the source while they have yet to read records that arrived after it was drained. */
+/** Keeps a drain-out from asking consumers to leave the source while a group has yet to read records that arrived after it was drained. */
 @Singleton
 final class LateRecordsCheck implements StepPrecondition {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -39,16 +39,14 @@ final class LateRecordsCheck implements StepPrecondition {
 
     private Optional<Outcome> checkGroups(String source, StepContext context) {
         TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context, source);
-        List<GroupState> active = admin.listConsumerGroups().stream()
-                .filter(GroupState::hasMembers)
-                .toList();
-        return active.isEmpty()
+        List<GroupState> groups = admin.listConsumerGroups();
+        return groups.stream().noneMatch(GroupState::hasMembers)
                 ? Optional.empty()
                 : GroupWaivers.raiseObjections(
                         context,
                         "Records have arrived in " + source
                                 + " since it was drained. Move their producers, and let these groups go on reading there",
-                        DrainStatus.of(admin, new ConsumptionSnapshot(admin.readLogSpans(), active))
+                        DrainStatus.of(admin, new ConsumptionSnapshot(admin.readLogSpans(), groups))
                                 .describeLags(),
                         POLL_INTERVAL);
     }
