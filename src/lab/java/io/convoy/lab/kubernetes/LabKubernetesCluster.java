@@ -134,10 +134,15 @@ public final class LabKubernetesCluster {
                         "--controllers=statefulset,deployment,replicaset,garbagecollector"));
     }
 
-    synchronized void close() {
+    public synchronized void stopControllers() {
         if (controllers != null) {
             controllers.close();
+            controllers = null;
         }
+    }
+
+    synchronized void close() {
+        stopControllers();
         if (api != null) {
             api.stopWatching();
         }
