@@ -44,6 +44,11 @@ public final class ClientNames {
         return PRODUCER_ID_PREFIX + producerId;
     }
 
+    /** Returns the number in {@code client:producer-id=N}. */
+    public static Optional<String> findProducerId(String waiverName) {
+        return findAfter(TYPE + ":" + PRODUCER_ID_PREFIX, waiverName);
+    }
+
     public static boolean isProducerId(String name) {
         return name.startsWith(PRODUCER_ID_PREFIX);
     }

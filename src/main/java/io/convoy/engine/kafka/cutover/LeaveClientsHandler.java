@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.clients.ClientNames;
 import io.convoy.engine.kafka.clients.ClientSample;
 import io.convoy.engine.kafka.clients.ClientSampler;
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.leaders.LeaderTrials;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.Outcome;
@@ -109,12 +110,17 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
         ReplicaPresence replicas = new ReplicaPresence(sampler, step.brokers(), context);
         return previousWatch
                 .map(watch -> watch.update(sample, replicas, waivedClients, producerPause(step), context.now()))
-                .orElseGet(() -> ClientWatch.begin(
-                        sample,
-                        replicas,
-                        sampler.findNonIdempotentWrites(context.cluster(), context.now())
-                                .topics(),
-                        context.now()));
+                .orElseGet(() -> beginWatch(sample, replicas, context));
+    }
+
+    private ClientWatch beginWatch(ClientSample sample, ReplicaPresence replicas, StepContext context) {
+        ClientWatch watch = ClientWatch.begin(
+                sample,
+                replicas,
+                sampler.findNonIdempotentWrites(context.cluster(), context.now())
+                        .topics(),
+                context.now());
+        return watch.withProducers(watch.producers().withEarlier(LeaderTrials.listProducerIds(context.notes())));
     }
 
     private static boolean isProducerSampleDue(LeaveClients step, ClientWatch watch, Instant now) {

@@ -63,6 +63,14 @@ record ProducerWatch(
                 now, known, List.of(), sample.failure(), Optional.of(AnonymousTopics.NONE.update(sample, now)));
     }
 
+    /** Adds the ids of producers from before the first sample, which it lacks if their topics have just been recreated. */
+    ProducerWatch withEarlier(List<String> producerIds) {
+        Map<String, TrackedProducer> all = new HashMap<>(known);
+        producerIds.forEach(id ->
+                all.putIfAbsent(id, new TrackedProducer(-1, Optional.empty(), Optional.empty(), Optional.empty())));
+        return failure.isPresent() ? this : new ProducerWatch(sampledAt, all, writing, failure, anonymous);
+    }
+
     /** A silent producer counts as running for {@code pause}, unless another has begun to write to its topics, as after a restart. */
     ProducerWatch update(ProducerSample sample, Duration pause, Instant now) {
         if (sample.failure().isPresent()) {
@@ -71,7 +79,9 @@ record ProducerWatch(
         if (failure.isPresent() && known.isEmpty()) {
             return begin(sample, now);
         }
-        Map<String, TrackedProducer> current = new HashMap<>();
+        // Brokers forget a producer together with its topic, and it must not return as a new one.
+        Map<String, TrackedProducer> current = new HashMap<>(known);
+        current.values().removeIf(producer -> producer.appearance().isPresent());
         Map<String, Instant> latestStarts = new HashMap<>();
         for (ProducerTrace trace : sample.traces()) {
             TrackedProducer previous = known.get(trace.identity());

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.leaders;
 
 import io.convoy.engine.kafka.clients.ActiveGroups;
+import io.convoy.engine.kafka.clients.ClientNames;
 import io.convoy.engine.kafka.clients.GroupMemberReader;
 import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.model.Assignment;
@@ -15,6 +16,7 @@ import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
@@ -98,6 +100,19 @@ public record LeaderTrials(
         }
         return new ReassignmentScheduler.Holds(
                 0, context.windDown().isForPause() ? holds.finishes() : holds.elections(), holds.finishes(), true);
+    }
+
+    /** Lists the ids of the producers that have passed a trial. */
+    public static List<String> listProducerIds(RunNotes notes) {
+        return notes
+                .find(BATCH_NOTE)
+                .flatMap(TrialBatch::reached)
+                .orElse(ReachedBrokers.NONE)
+                .byClient()
+                .keySet()
+                .stream()
+                .flatMap(client -> ClientNames.findProducerId(client).stream())
+                .toList();
     }
 
     public static Outcome reportWoundDown() {
