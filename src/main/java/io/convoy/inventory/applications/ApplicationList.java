@@ -2,6 +2,7 @@ package io.convoy.inventory.applications;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One version of the list of applications.
@@ -17,5 +18,17 @@ public record ApplicationList(long version, String text, List<Application> appli
         return applications.stream()
                 .filter(application -> application.name().equals(name))
                 .findFirst();
+    }
+
+    /** Warns of the webhooks' references that this server may not read, because their calls would fail only at the cutover. */
+    List<String> listForbiddenSecrets() {
+        return applications.stream()
+                .flatMap(application -> application.webhook().stream()
+                        .flatMap(webhook -> Stream.concat(Stream.of(webhook.url()), webhook.secret().stream()))
+                        .filter(reference -> !reference.isInAllowList())
+                        .map(reference ->
+                                application.name() + ": its webhook cannot be called, because this server may not read "
+                                        + reference + ": " + reference.describeHowToAllow()))
+                .toList();
     }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Replaces the list of applications, and compares it with the clients that clusters report. */
 @ApplicationScoped
@@ -98,7 +99,8 @@ public class ApplicationService {
                         .orElse(application)
                         .equals(application)),
                 listNames(current, application -> next.find(application.name()).isEmpty()),
-                listUnknownClusters(next));
+                Stream.concat(listUnknownClusters(next).stream(), next.listForbiddenSecrets().stream())
+                        .toList());
     }
 
     private static List<String> listNames(ApplicationList list, Predicate<Application> filter) {

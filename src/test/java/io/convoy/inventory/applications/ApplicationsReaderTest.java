@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplicationsReaderTest {
 
@@ -27,6 +28,19 @@ class ApplicationsReaderTest {
                 .isEqualTo(applications);
         assertThat(ApplicationsReader.read(Json.write(ApplicationsWriter.toDocument(applications))))
                 .isEqualTo(applications);
+        assertThat(new ApplicationList(1, sample, applications).listForbiddenSecrets())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"env:CONVOY_TOKEN", "{url: env:BILLING_HOOK, secret: env:CONVOY_TOKEN}"})
+    void aReferenceOutsideTheAllowListIsAcceptedWithAWarning(String webhook) {
+        String text = "applications: [{name: billing, clusters: c, roles: r, webhook: " + webhook + "}]";
+
+        assertThat(new ApplicationList(1, text, ApplicationsReader.read(text)).listForbiddenSecrets())
+                .singleElement()
+                .asString()
+                .contains("billing: ", "CONVOY_TOKEN", "convoy.secrets.environment");
     }
 
     @ParameterizedTest
