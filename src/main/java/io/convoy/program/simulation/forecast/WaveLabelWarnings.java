@@ -33,7 +33,9 @@ public final class WaveLabelWarnings {
                 Optional<WaveLabel> label = WaveLabel.parse(text, program);
                 Optional<String> wave =
                         Optional.ofNullable(listed.get(cluster.name())).or(() -> findSelectingWave(program, cluster));
-                findDoubt(text, label, wave).ifPresent(doubt -> notes.add(cluster.name(), doubt));
+                if (wave.filter(name -> isSelectedByLabel(program, name, text)).isEmpty()) {
+                    findDoubt(text, label, wave).ifPresent(doubt -> notes.add(cluster.name(), doubt));
+                }
                 Set<String> environment = cluster.traits().valuesIn(Dimension.ENVIRONMENT);
                 if (environment.contains("production")) {
                     label.ifPresent(found -> production.put(cluster.name(), found));
@@ -69,6 +71,17 @@ public final class WaveLabelWarnings {
                         .isPresent())
                 .map(Wave::name)
                 .findFirst();
+    }
+
+    /** A wave that selects {@code label:wave=1} agrees with that label, whatever its name is. */
+    private static boolean isSelectedByLabel(Program program, String waveName, String text) {
+        return program.waves().stream()
+                .filter(wave -> wave.name().equals(waveName))
+                .flatMap(wave -> wave.select().stream())
+                .flatMap(selector -> selector.conditions().stream())
+                .anyMatch(condition -> condition.field().equalsIgnoreCase("label:wave")
+                        && condition.sign().equals("=")
+                        && condition.values().contains(text));
     }
 
     private static Optional<String> findDoubt(String text, Optional<WaveLabel> label, Optional<String> wave) {

@@ -8,6 +8,7 @@ import io.convoy.common.base.Refusal;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ApplicationsReader;
 import io.convoy.program.rules.admission.ProgramRoster;
+import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.model.Wave;
 import io.convoy.program.rules.selection.ClusterTraits;
@@ -145,6 +146,24 @@ class ProgramProposerTest {
                 .satisfiesExactly(
                         warning -> assertThat(warning).contains("a: ", "'Wave 10'", "wave-3"),
                         warning -> assertThat(warning).contains("b: ", "before a staging"));
+    }
+
+    @Test
+    void aWaveThatSelectsALabelAgreesWithIt() {
+        Program program = ProgramSerializer.parse("""
+                waves:
+                  - {name: first, select: "label:wave=1,Blue"}
+                  - {name: rest, select: "label:wave=*"}
+                """);
+        List<SchedulingSubject> fleet = List.of(
+                labelled("a", "1", "staging"),
+                labelled("b", "Blue", "staging"),
+                labelled("c", "Out of scope", "staging"));
+
+        assertThat(WaveLabelWarnings.list(program, fleet))
+                .singleElement()
+                .asString()
+                .startsWith("c: ");
     }
 
     private static SchedulingSubject labelled(String name, String wave, String environment) {
