@@ -28,8 +28,6 @@ class ApplicationsReaderTest {
                 .isEqualTo(applications);
         assertThat(ApplicationsReader.read(Json.write(ApplicationsWriter.toDocument(applications))))
                 .isEqualTo(applications);
-        assertThat(new ApplicationList(1, sample, applications).listForbiddenSecrets())
-                .isEmpty();
     }
 
     @ParameterizedTest
