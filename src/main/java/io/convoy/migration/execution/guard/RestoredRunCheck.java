@@ -12,6 +12,7 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.StepTrait;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -73,6 +74,18 @@ final class RestoredRunCheck implements StepPrecondition {
                 POLL_INTERVAL);
     }
 
+    private static boolean precedesNewNodes(Position position) {
+        return position.step()
+                < IntStream.range(0, position.plan().steps().size())
+                        .filter(index -> position.plan()
+                                .outline()
+                                .traitsAt(index)
+                                .find(StepTrait.AddsNodes.class)
+                                .isPresent())
+                        .findFirst()
+                        .orElse(-1);
+    }
+
     private static boolean precedesFirstGate(Position position) {
         List<PlannedStep> steps = position.plan().steps();
         int firstGate = IntStream.range(0, steps.size())
@@ -95,7 +108,10 @@ final class RestoredRunCheck implements StepPrecondition {
                                 + ". If the move went on after the backup, end the run with convoy abandon. Otherwise correct the cluster, or use convoy amend",
                         List.of(RestoredRecord.toObjection(context.notes())),
                         POLL_INTERVAL));
-        if (obstacle.isEmpty()) {
+        // Nodes that were ordered after the backup may join while the operator checks the clients.
+        if (obstacle.isEmpty()
+                && !(precedesNewNodes(position)
+                        && askForClients(position, context).isPresent())) {
             RestoredRecord.markCompared(context.notes());
         }
         return obstacle;
