@@ -156,7 +156,9 @@ final class ApplicationMover {
     }
 
     private Optional<String> findReasonToStay() {
-        return poll.findReasonToWait(application).or(() -> poll.findRestriction(application));
+        return poll.findReasonToWait(application)
+                .or(() -> poll.findRestriction(application))
+                .or(() -> poll.findOutdatedPredecessor(application));
     }
 
     private void leavePending() {
@@ -195,6 +197,7 @@ final class ApplicationMover {
                 .or(() -> poll.findGateClosure()
                         .map(Interruption::describeForOwners)
                         .or(() -> poll.describeIncompleteCopies(application))
+                        .or(() -> poll.findOutdatedPredecessor(application))
                         .filter(reason -> !move().isReturning()));
         if (obstacle.isPresent()) {
             dialogue.waitFor(obstacle.get());

@@ -76,9 +76,7 @@ record ApplicationProgress(
 
     /** Returns the worst trend of its groups and topics. Those that were idle in the source count only if they advance. */
     Trend judge(StepContext context) {
-        Trend worst = Stream.concat(
-                        groups.stream().map(GroupProgress::commits),
-                        topics.stream().map(TopicProgress::growth))
+        Trend worst = streamOffsets()
                 .filter(progress ->
                         progress.hasAdvanced() || progress.expectation().isPresent())
                 .map(OffsetProgress::judge)
@@ -90,6 +88,20 @@ record ApplicationProgress(
                 ? isPartlySeen
                 : StepObjections.isWaived(context, toObjection("").name());
         return isUnobserved ? Trend.UNOBSERVED : worst;
+    }
+
+    /** Describes the wait for progress that is newer than a hold or an outage of Convoy. It ends with an advance or a stall. */
+    Optional<String> describeOutdated(String destination, StepContext context) {
+        return streamOffsets().anyMatch(OffsetProgress::isOutdated)
+                        && !StepObjections.isWaived(context, toObjection("").name())
+                ? Optional.of("Waits for new progress of " + name + " in " + destination
+                        + ", after a gap in Convoy's readings")
+                : Optional.empty();
+    }
+
+    private Stream<OffsetProgress> streamOffsets() {
+        return Stream.concat(
+                groups.stream().map(GroupProgress::commits), topics.stream().map(TopicProgress::growth));
     }
 
     StepObjection toObjection(String destination) {

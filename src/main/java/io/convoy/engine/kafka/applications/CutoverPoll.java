@@ -239,6 +239,16 @@ final class CutoverPoll {
                 .map(names -> "Moves after " + names);
     }
 
+    /** Describes a predecessor that may have stalled unseen. A unit that is partly released does not wait for it. */
+    Optional<String> findOutdatedPredecessor(ApplicationUse application) {
+        return moveOf(application).isReturning() || hasReleasedMember(application)
+                ? Optional.empty()
+                : graph.listPredecessors(application).stream()
+                        .flatMap(predecessor -> ApplicationProgress.find(context.notes(), predecessor.name()).stream())
+                        .flatMap(seen -> seen.describeOutdated(step.destination(), context).stream())
+                        .findFirst();
+    }
+
     /** Names the members of the application's unit that may still run in the cluster that it leaves. */
     Optional<String> findRunningUnitMembers(ApplicationUse application) {
         boolean isReturning = moveOf(application).isReturning();

@@ -10,12 +10,20 @@ import java.util.Optional;
  *
  * @param position the sum of the offsets at the latest progress, or when the observation began
  * @param silence for how long progress has been due; empty while none is
+ * @param outdated true if progress has been due ever since a gap in the readings
  */
 record OffsetProgress(
-        Optional<Pace.Expectation> expectation, long position, boolean hasAdvanced, Optional<Duration> silence) {
+        Optional<Pace.Expectation> expectation,
+        long position,
+        boolean hasAdvanced,
+        Optional<Duration> silence,
+        Optional<Boolean> outdated) {
 
     /** A timeout takes several readings, because the cluster may have been down between two of them. */
     private static final int MIN_READINGS = 4;
+
+    /** Slow polls must not count as gaps, or progress would never be fresh. */
+    private static final Duration MIN_GAP = Duration.ofMinutes(5);
 
     /** What the progress says about an application, from the best to the worst. */
     enum Trend {
@@ -26,11 +34,11 @@ record OffsetProgress(
     }
 
     static OffsetProgress begin(Optional<Pace.Expectation> expectation, long position) {
-        return new OffsetProgress(expectation, position, false, Optional.empty());
+        return new OffsetProgress(expectation, position, false, Optional.empty(), Optional.empty());
     }
 
     OffsetProgress advanceTo(long current) {
-        return new OffsetProgress(expectation, current, true, Optional.empty());
+        return new OffsetProgress(expectation, current, true, Optional.empty(), Optional.empty());
     }
 
     /** Adds a reading without progress. The position falls when offsets expire or are reset. */
@@ -41,7 +49,26 @@ record OffsetProgress(
                 hasAdvanced,
                 expectation.filter(expected -> isDue).map(expected -> silence.map(Collections.min(
                                 List.of(elapsed, expected.timeout().dividedBy(MIN_READINGS)))::plus)
-                        .orElse(Duration.ZERO)));
+                        .orElse(Duration.ZERO)),
+                outdated.filter(flag -> isDue));
+    }
+
+    /** Returns whether a client that is worth waiting for may have stalled unseen in this time between two readings. */
+    boolean isGap(Duration elapsed) {
+        return elapsed.compareTo(MIN_GAP) > 0
+                && expectation
+                        .filter(expected -> expected.isFrequent() && elapsed.compareTo(expected.timeout()) > 0)
+                        .isPresent();
+    }
+
+    /** Adds a reading after a gap, at which progress is due. An advance within the gap may have been the client's last. */
+    OffsetProgress resumeAt(long current, boolean isAdvance, Duration elapsed) {
+        OffsetProgress due = (isAdvance ? advanceTo(current) : this).stayAt(current, true, elapsed);
+        return new OffsetProgress(expectation, due.position, due.hasAdvanced, due.silence, Optional.of(true));
+    }
+
+    boolean isOutdated() {
+        return outdated.orElse(false);
     }
 
     Trend judge() {

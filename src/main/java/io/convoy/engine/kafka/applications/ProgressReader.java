@@ -185,20 +185,28 @@ final class ProgressReader {
         long position = group.sumCommittedOffsets();
         long advance = position - commits.position();
         // A consumer that fails at its first record may still pass one transaction marker in each partition.
-        if (advance > 0
+        boolean isAdvance = advance > 0
                 && (commits.hasAdvanced()
                         || advance > group.committed().size()
-                        || !hasUnreadRecords(group, known.topics()))) {
+                        || !hasUnreadRecords(group, known.topics()));
+        if (isStarted && commits.isGap(elapsed) && isCommitDue(known, group)) {
+            return new GroupProgress(
+                    known.name(), known.topics(), known.advancedAt(), commits.resumeAt(position, isAdvance, elapsed));
+        }
+        if (isAdvance) {
             return new GroupProgress(known.name(), known.topics(), context.now(), commits.advanceTo(position));
         }
-        boolean isDue = isStarted
-                && commits.expectation().isPresent()
+        boolean isDue = isStarted && isCommitDue(known, group);
+        return new GroupProgress(
+                known.name(), known.topics(), known.advancedAt(), commits.stayAt(position, isDue, elapsed));
+    }
+
+    private boolean isCommitDue(GroupProgress known, GroupState group) {
+        return known.commits().expectation().isPresent()
                 && !hasJustAdvanced(known)
                 && !StepObjections.isWaived(
                         context, GroupWaivers.toObjection(known.name(), "").name())
                 && hasUnreadRecords(group, known.topics());
-        return new GroupProgress(
-                known.name(), known.topics(), known.advancedAt(), commits.stayAt(position, isDue, elapsed));
     }
 
     /** A lag of one offset is not examined, because every copy ends with a marker. */
@@ -233,12 +241,13 @@ final class ProgressReader {
                 && (readings == COPIED_READINGS
                         || !StepObjections.isWaived(
                                 context, LastRecords.toObjection(name, "").name()));
-        return new TopicProgress(
-                name,
-                known.isAbandoned(),
-                sourceEnd,
-                readings,
-                end > growth.position() ? growth.advanceTo(end) : growth.stayAt(end, isDue, elapsed));
+        boolean isAdvance = end > growth.position();
+        if (isDue && growth.isGap(elapsed)) {
+            growth = growth.resumeAt(end, isAdvance, elapsed);
+        } else {
+            growth = isAdvance ? growth.advanceTo(end) : growth.stayAt(end, isDue, elapsed);
+        }
+        return new TopicProgress(name, known.isAbandoned(), sourceEnd, readings, growth);
     }
 
     private boolean isCopied(String topic) {

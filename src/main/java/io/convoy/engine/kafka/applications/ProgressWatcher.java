@@ -76,22 +76,27 @@ public final class ProgressWatcher implements RunWatcher {
         });
     }
 
-    /** Like {@link #checkMovedApplications}, but does not wait for progress that is not overdue. */
+    /** Like {@link #checkMovedApplications}, but does not wait for a client's first progress. */
     Optional<Outcome> checkForStalls(Position position, StepContext context) {
         return ClientRoute.find(position).flatMap(route -> raiseStalls(read(route, position, context), route, context));
     }
 
+    /** Objects to stalls, and waits where a gap in the readings may hide one. */
     private static Optional<Outcome> raiseStalls(
             List<ApplicationProgress> moved, ClientRoute route, StepContext context) {
         return StepObjections.raise(
-                KafkaCode.APPLICATION_STALLED,
-                context,
-                "Applications that have moved make no progress in " + route.destination(),
-                moved.stream()
-                        .filter(progress -> progress.judge(context) == Trend.STALLED)
-                        .map(progress -> progress.toObjection(route.destination()))
-                        .toList(),
-                INTERVAL);
+                        KafkaCode.APPLICATION_STALLED,
+                        context,
+                        "Applications that have moved make no progress in " + route.destination(),
+                        moved.stream()
+                                .filter(progress -> progress.judge(context) == Trend.STALLED)
+                                .map(progress -> progress.toObjection(route.destination()))
+                                .toList(),
+                        INTERVAL)
+                .or(() -> moved.stream()
+                        .flatMap(progress -> progress.describeOutdated(route.destination(), context).stream())
+                        .findFirst()
+                        .map(reason -> Outcome.waiting(reason, AWAIT_INTERVAL)));
     }
 
     private List<ApplicationProgress> read(ClientRoute route, Position position, StepContext context) {

@@ -55,6 +55,23 @@ class ApplicationProgressTest {
     }
 
     @Test
+    void aWriterIsNotReleasedOnACommitDuringAnOutageOfConvoy() {
+        catchUp();
+        rig.settle();
+        writeAndCopy();
+        catchUp();
+        writeAndCopy();
+        rig.now = rig.now.plusSeconds(7200);
+        rig.poll();
+
+        assertThat(rig.status("shop").toString()).contains("Do not stop it yet");
+
+        catchUp();
+        rig.answer("shop", "STOP");
+        assertThat(rig.questions()).containsExactly("shop START");
+    }
+
+    @Test
     void aProducerIsProvenByItsOwnRecordsAndNotByCopies() {
         rig.beforePoll = () -> {
             writeAndCopy();

@@ -68,6 +68,40 @@ class CommonCutoverTest {
         assertThat(check("point-of-no-return")).isEmpty();
     }
 
+    @Test
+    void aCommitDuringAnOutageOfConvoyProvesNothingWhileRecordsAreUnread() {
+        spend("point-of-no-return", () -> {
+            writeAndCopy();
+            clusters.read(NEW, "mail", "orders");
+        });
+        writeAndCopy();
+        clusters.read(NEW, "mail", "orders");
+        writeAndCopy();
+        now = now.plusSeconds(7200);
+
+        assertThat(check("point-of-no-return")).containsInstanceOf(Outcome.Waiting.class);
+        assertThat(at("switch-producers").check(new ConsumerProgressProof(watcher)))
+                .containsInstanceOf(Outcome.Waiting.class);
+
+        spend("point-of-no-return", this::writeAndCopy);
+        assertThat(at("switch-producers").listObjections(new ConsumerProgressProof(watcher)))
+                .containsExactly("progress:mail");
+    }
+
+    @Test
+    void aTopicMustGrowAgainAfterAnOutageOfConvoy() {
+        Runnable producers = () -> List.of("orders", "clicks").forEach(topic -> clusters.write(NEW, topic, 5));
+        spend("arriving-" + NEW, producers);
+        producers.run();
+        clusters.read(NEW, "mail", "orders");
+        now = now.plusSeconds(7200);
+
+        assertThat(check("arriving-" + NEW)).containsInstanceOf(Outcome.Waiting.class);
+
+        producers.run();
+        assertThat(check("arriving-" + NEW)).isEmpty();
+    }
+
     private void writeAndCopy() {
         for (String topic : List.of("orders", "clicks")) {
             List.of(OLD, NEW).forEach(side -> clusters.write(side, topic, 5));

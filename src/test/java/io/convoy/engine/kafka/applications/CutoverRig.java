@@ -53,7 +53,7 @@ final class CutoverRig {
     private final Optional<String> prefix;
     private final RunNotes notes = JsonNotes.empty();
     private List<Application> applications = List.of();
-    private Instant now = START;
+    Instant now = START;
     private List<Interruption> interruptions = List.of();
     private WindDown windDown = WindDown.notRequested();
 
