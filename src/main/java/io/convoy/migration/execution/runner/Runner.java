@@ -115,7 +115,7 @@ public class Runner {
 
     private Optional<WatcherFindings> observe(Observation observation, StepContext context) {
         Position position = observation.position();
-        // A restored run gets no gap in its freeze until it is compared. That only reads, so a hold must not delay it.
+        // A restored run's cluster gets no permits until it is compared. That only reads, so a hold must not delay it.
         if (observation.run().state().isDriven() && RestoredRecord.awaitsComparison(context.notes())) {
             Optional<Outcome> doubt = checkRecord(position, context);
             if (doubt.isPresent()) {
