@@ -11,6 +11,7 @@ import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.PartitionState;
 import io.convoy.engine.kafka.model.Replicas;
+import io.convoy.engine.kafka.placement.AssignmentDecision;
 import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,16 +43,21 @@ import java.util.stream.Stream;
  * <ol>
  * <li>While a partition is copied, its producers and groups are sampled.
  * <li>After the election, it keeps its old replicas until every busy client has advanced under that broker.
- * <li>If one has not, all partitions on trial get their original replicas back. That discards their copies, but a reordered list would not do: Kafka would elect a preferred new replica again by itself.
+ * <li>If one has not, all partitions on trial get their original replicas back. That discards their copies. A partition with too few old replicas in sync keeps its copies, and only gets an old leader.
  * </ol>
  *
  * <p>Kafka's internal topics are not watched. They move last, after the clients have used the new brokers.
  *
  * @param view a snapshot with at least the moving topics
- * @param originals supplies each partition's replicas from before the move
+ * @param loadDecision supplies each partition's replicas from before the move
  */
 public record LeaderTrials(
-        MovePartitions step, StepContext context, LiveCluster cluster, KafkaView view, Supplier<Assignment> originals) {
+        MovePartitions step,
+        StepContext context,
+        LiveCluster cluster,
+        KafkaView view,
+        Supplier<AssignmentDecision> loadDecision,
+        Consumer<AssignmentDecision> saveDecision) {
 
     private static final NoteKey<TrialBatch> BATCH_NOTE = new NoteKey<>("leader-trials/batch", TrialBatch.class);
     private static final NoteKey<LeaderRetreat> RETREAT_NOTE =
@@ -165,7 +172,8 @@ public record LeaderTrials(
     }
 
     private Outcome continueRetreat(LeaderRetreat retreat) {
-        restoreOriginalReplicas();
+        preferOldReplicas();
+        electOldLeaders();
         boolean isTimeUp = !context.now().isBefore(retreat.began().plus(LeaderRetreat.RESUME_TIME));
         List<PartitionId> stuck = view.partitions().stream()
                 .filter(partition -> retreat.partitions().contains(partition.id()) && hasNewLeader(partition))
@@ -227,23 +235,62 @@ public record LeaderTrials(
         context.notes().put(BATCH_NOTE, nextBatch);
     }
 
-    /** A partition is left alone unless it still has all original replicas, and enough of them are in sync to accept writes. */
-    private void restoreOriginalReplicas() {
-        Assignment assignment = originals.get();
-        Map<PartitionId, List<BrokerId>> restored = new HashMap<>();
-        listOnBothSides().forEach(partition -> assignment
-                .findReplicas(partition.id())
-                .filter(original -> Set.copyOf(original)
-                        .equals(partition.replicas().existing().stream()
-                                .filter(broker -> !isNew(broker))
-                                .collect(Collectors.toSet())))
-                .filter(original -> original.stream()
-                                .filter(partition.replicas().inSync()::contains)
-                                .count()
-                        >= partition.effectiveMinInSync(original.size()))
-                .ifPresent(original -> restored.put(partition.id(), original)));
-        if (!restored.isEmpty()) {
-            cluster.reassignPartitions(new Assignment(restored));
+    private void preferOldReplicas() {
+        AssignmentDecision decision = loadDecision.get();
+        Map<PartitionId, List<BrokerId>> targets = new HashMap<>();
+        Map<PartitionId, List<BrokerId>> reordered = new HashMap<>();
+        listOnBothSides().forEach(partition -> {
+            Replicas replicas = partition.replicas();
+            Optional<List<BrokerId>> original =
+                    decision.from().findReplicas(partition.id()).filter(brokers -> canRestore(partition, brokers));
+            if (original.isPresent()) {
+                putOldLeaderFirst(original.get(), replicas).ifPresent(target -> targets.put(partition.id(), target));
+            } else if (replicas.inSync().containsAll(replicas.adding())) {
+                putOldLeaderFirst(replicas.assigned(), replicas)
+                        .ifPresent(target -> reordered.put(partition.id(), target));
+            }
+        });
+        if (!reordered.isEmpty()) {
+            saveDecision.accept(decision.withObserved(reordered));
+            targets.putAll(reordered);
+        }
+        if (!targets.isEmpty()) {
+            cluster.reassignPartitions(new Assignment(targets));
+        }
+    }
+
+    /** Returns whether the partition still has all original replicas, and enough of them are in sync to accept writes. */
+    private boolean canRestore(PartitionState partition, List<BrokerId> original) {
+        Replicas replicas = partition.replicas();
+        Set<BrokerId> old =
+                replicas.existing().stream().filter(broker -> !isNew(broker)).collect(Collectors.toSet());
+        return old.equals(Set.copyOf(original))
+                && original.stream().filter(replicas.inSync()::contains).count()
+                        >= partition.effectiveMinInSync(original.size());
+    }
+
+    private Optional<List<BrokerId>> putOldLeaderFirst(List<BrokerId> target, Replicas replicas) {
+        return target.stream()
+                .filter(broker -> !isNew(broker) && replicas.inSync().contains(broker))
+                .findFirst()
+                .map(leader -> Stream.concat(Stream.of(leader), target.stream())
+                        .distinct()
+                        .toList());
+    }
+
+    /** Kafka changes the leader only when it drops the new replicas, for which it waits until all old ones are in sync. */
+    private void electOldLeaders() {
+        List<PartitionId> partitions = view.partitions().stream()
+                .filter(partition -> {
+                    BrokerId preferred = partition.replicas().assigned().get(0);
+                    return hasNewLeader(partition)
+                            && !isNew(preferred)
+                            && partition.replicas().inSync().contains(preferred);
+                })
+                .map(PartitionState::id)
+                .toList();
+        if (!partitions.isEmpty()) {
+            cluster.electPreferredLeaders(partitions);
         }
     }
 
@@ -264,15 +311,16 @@ public record LeaderTrials(
                 .orElseGet(() -> TrialBatch.first(step.destination().size()));
     }
 
-    /** Lists the online partitions that Convoy has given a new preferred leader, and that are not dropping replicas yet. */
+    /** Lists the online partitions that Convoy has given a new preferred leader, and that keep an old replica. That of a lost broker may be leaving already. */
     private Stream<PartitionState> listOnBothSides() {
         return view.partitions().stream().filter(partition -> {
             Replicas replicas = partition.replicas();
             return !partition.id().isInternal()
                     && replicas.leader().isPresent()
-                    && replicas.removing().isEmpty()
                     && isNew(replicas.assigned().get(0))
-                    && replicas.assigned().stream().anyMatch(broker -> !isNew(broker));
+                    && replicas.assigned().stream()
+                            .anyMatch(broker ->
+                                    !isNew(broker) && !replicas.removing().contains(broker));
         });
     }
 

@@ -226,9 +226,13 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         memory.set(stepMemory.withConcurrency(concurrency));
         LiveCluster liveCluster = connections.getCluster(context.cluster());
         Optional<LeaderTrials> trials = isWatched
-                ? Optional.of(new LeaderTrials(step, context, liveCluster, view, () -> decisions
-                        .load(context.run())
-                        .from()))
+                ? Optional.of(new LeaderTrials(
+                        step,
+                        context,
+                        liveCluster,
+                        view,
+                        () -> decisions.load(context.run()),
+                        decision -> decisions.save(context.run(), decision)))
                 : Optional.empty();
         Outcome outcome = trials.flatMap(watched -> watched.supervise(clock.instant()))
                 .orElseGet(() -> action.apply(new ReassignmentPoll(

@@ -56,6 +56,13 @@ public record AssignmentDecision(
                 new Assignment(original), target, new Assignment(current), currentIds, isReversed);
     }
 
+    /** Returns a copy that does not take these replicas for a change of the replication factor. */
+    public AssignmentDecision withObserved(Map<PartitionId, List<BrokerId>> replicas) {
+        Map<PartitionId, List<BrokerId>> all = new TreeMap<>(observed.replicas());
+        all.putAll(replicas);
+        return new AssignmentDecision(from, to, new Assignment(all), topicIds, isReversed);
+    }
+
     /** Returns a copy without those of the partitions for which this decision is outdated. */
     public AssignmentDecision withoutOutdated(List<PartitionState> partitions, Set<BrokerId> lostBrokers) {
         List<PartitionId> outdated = partitions.stream()
