@@ -27,7 +27,7 @@ record ClientObservation(String name, Kind kind, String description, ObservedCli
      * <li>{@code SENDS_REQUESTS}: the latest poll saw it send requests to an old broker.
      * <li>{@code SENT_REQUESTS}: only an earlier poll did.
      * <li>{@code REJOINED}: a consumer has a new member id, but may have only rejoined its group without a restart.
-     * <li>{@code UNTRACEABLE}: a topic has producers without idempotence, whose restart cannot be observed.
+     * <li>{@code UNTRACEABLE}: a restart cannot be observed, because the producer has no idempotence or its topics are gone.
      * </ul>
      */
     enum Kind {

@@ -189,6 +189,13 @@ record ClientWatch(
                         "producers without idempotence write to " + topic
                                 + ", and Convoy cannot see whether they have restarted",
                         NonIdempotentWrites.toObservedClient(topic))));
+        producers
+                .findForgotten()
+                .forEach(trace -> observations.add(new ClientObservation(
+                        trace.name(),
+                        Kind.UNTRACEABLE,
+                        trace.description() + " had not restarted when the brokers ceased to list it",
+                        trace.toObservedClient())));
         observations.sort(Comparator.comparing(ClientObservation::kind)
                 .thenComparing(ClientObservation::name)
                 .thenComparing(ClientObservation::description));

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,13 +23,15 @@ import java.util.stream.Stream;
  * @param known the producers by {@link ProducerTrace#identity}
  * @param writing the producers that wrote between the last two samples, or recently and without a successor
  * @param failure the reason why the latest sample is empty
+ * @param forgotten the producers that had not restarted when the brokers ceased to list them, as after the deletion of their topics
  */
 record ProducerWatch(
         Instant sampledAt,
         Map<String, TrackedProducer> known,
         List<ProducerTrace> writing,
         Optional<String> failure,
-        Optional<AnonymousTopics> anonymous) {
+        Optional<AnonymousTopics> anonymous,
+        Optional<List<ProducerTrace>> forgotten) {
 
     /**
      * What is remembered about one producer between samples.
@@ -60,7 +64,12 @@ record ProducerWatch(
                         new TrackedProducer(
                                 trace.position(), Optional.empty(), trace.lastTimestamp(), Optional.empty())));
         return new ProducerWatch(
-                now, known, List.of(), sample.failure(), Optional.of(AnonymousTopics.NONE.update(sample, now)));
+                now,
+                known,
+                List.of(),
+                sample.failure(),
+                Optional.of(AnonymousTopics.NONE.update(sample, now)),
+                Optional.empty());
     }
 
     /** Adds the ids of producers from before the first sample, which it lacks if their topics have just been recreated. */
@@ -68,13 +77,13 @@ record ProducerWatch(
         Map<String, TrackedProducer> all = new HashMap<>(known);
         producerIds.forEach(id ->
                 all.putIfAbsent(id, new TrackedProducer(-1, Optional.empty(), Optional.empty(), Optional.empty())));
-        return failure.isPresent() ? this : new ProducerWatch(sampledAt, all, writing, failure, anonymous);
+        return failure.isPresent() ? this : new ProducerWatch(sampledAt, all, writing, failure, anonymous, forgotten);
     }
 
     /** A silent producer counts as running for {@code pause}, unless another has begun to write to its topics, as after a restart. */
     ProducerWatch update(ProducerSample sample, Duration pause, Instant now) {
         if (sample.failure().isPresent()) {
-            return new ProducerWatch(now, known, List.of(), sample.failure(), anonymous);
+            return new ProducerWatch(now, known, List.of(), sample.failure(), anonymous, forgotten);
         }
         if (failure.isPresent() && known.isEmpty()) {
             return begin(sample, now);
@@ -109,7 +118,21 @@ record ProducerWatch(
                 current,
                 running,
                 Optional.empty(),
-                Optional.of(anonymous.orElse(AnonymousTopics.NONE).update(sample, now)));
+                Optional.of(anonymous.orElse(AnonymousTopics.NONE).update(sample, now)),
+                Optional.of(listMissingFrom(sample)));
+    }
+
+    private List<ProducerTrace> listMissingFrom(ProducerSample sample) {
+        Set<String> listed = sample.traces().stream()
+                .flatMap(trace -> Stream.of(trace.identity(), trace.name()))
+                .collect(Collectors.toSet());
+        return Stream.concat(findForgotten(), findNotRestarted())
+                .filter(trace -> !listed.contains(trace.identity()) && !listed.contains(trace.name()))
+                .toList();
+    }
+
+    Stream<ProducerTrace> findForgotten() {
+        return forgotten.stream().flatMap(List::stream);
     }
 
     private static boolean hasSuccessor(ProducerTrace trace, Instant wroteAt, Map<String, Instant> latestStarts) {

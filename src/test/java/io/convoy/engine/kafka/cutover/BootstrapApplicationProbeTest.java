@@ -38,7 +38,7 @@ class BootstrapApplicationProbeTest {
         assertThat(restartBilling()).isEqualTo(State.PROVEN);
         assertThat(gate.stateOf("shop")).isEqualTo(State.ANSWERED);
 
-        cluster.producers.clear();
+        cluster.stoppedProducers.add("7");
         assertThat(ScriptedClients.listObjectionNames(cluster.pollSplit(gate))).containsExactly("client:rdkafka");
         assertThat(gate.stateOf("shop")).isEqualTo(State.PROVEN);
         assertThat(gate.statusOf(Application.UNCLAIMED).detail()).contains("group undeclared");

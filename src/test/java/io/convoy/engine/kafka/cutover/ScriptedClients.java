@@ -52,6 +52,7 @@ final class ScriptedClients implements ClientSampler {
 
     final List<GroupMember> members = new ArrayList<>();
     final Map<String, Long> producers = new TreeMap<>();
+    final Set<String> stoppedProducers = new HashSet<>();
     final Map<String, Boolean> counters = new TreeMap<>();
     final List<String> nonIdempotentTopics = new ArrayList<>();
     final List<String> jmxFailures = new ArrayList<>();
@@ -91,7 +92,8 @@ final class ScriptedClients implements ClientSampler {
                 .map(producer -> new ProducerTrace(
                         producer.getKey(),
                         producer.getValue(),
-                        (areProducersTransactional ? "transactional-id=" : "producer-id=") + producer.getKey(),
+                        (areProducersTransactional ? "transactional-id=" : "producer-id=")
+                                + producer.getKey().replaceFirst("/.*", ""),
                         "producer id " + producer.getKey(),
                         Optional.of(lastRecordTimestamp),
                         Optional.of(List.of("topic-" + producer.getKey()))))
@@ -136,7 +138,7 @@ final class ScriptedClients implements ClientSampler {
     Outcome pollSplit(SplitGate gate) {
         Position position = new Position(plan, indexOf(LeaveClients.class), Direction.FORWARD);
         Supplier<Outcome> poll = () -> {
-            producers.replaceAll((id, sequence) -> sequence + 1);
+            producers.replaceAll((id, sequence) -> stoppedProducers.contains(id) ? sequence : sequence + 1);
             return gate.poll(position, context(Optional.empty()), this::poll);
         };
         return Stream.generate(poll).limit(4).toList().get(3);

@@ -54,6 +54,10 @@ final class ClientListInvariant {
         }
     }
 
+    boolean isListedAsNotRestarted(RandomClient client, String message) {
+        return listNames("Not restarted", message).contains(nameOf(client));
+    }
+
     private String nameOf(RandomClient client) {
         if (client.usesLibrdkafka) {
             return "topic=" + client.topic;

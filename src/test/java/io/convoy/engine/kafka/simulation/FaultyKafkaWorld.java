@@ -20,9 +20,11 @@ import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -51,6 +53,7 @@ final class FaultyKafkaWorld implements World {
     private boolean isWatchingClients;
     private boolean isAtCutover;
     private boolean haveOwnersBeenAsked;
+    private final Set<RandomClient> namedProducers = new HashSet<>();
 
     FaultyKafkaWorld(SharedClusterShape shape, long seed) {
         this.shape = shape;
@@ -170,13 +173,18 @@ final class FaultyKafkaWorld implements World {
             haveOwnersBeenAsked = true;
             operator.orElseThrow().restartClients(shape.listRestartedEarly(clients), true);
         }
+        clients.all.stream()
+                .filter(client -> client.isProducer && clientList.isListedAsNotRestarted(client, message))
+                .forEach(namedProducers::add);
         if (!kafka.topics.containsKey("orders")
                 && !shape.listRestartedEarly(clients).isEmpty()) {
-            // No broker shows a forgotten producer that has nothing to write to.
+            // No broker shows a forgotten producer that has had nothing to write to since the cutover began.
             operator.orElseThrow()
                     .restartClients(
                             clients.all.stream()
-                                    .filter(client -> client.topic.equals("orders") && client.restarts == 0)
+                                    .filter(client -> client.topic.equals("orders")
+                                            && client.restarts == 0
+                                            && !namedProducers.contains(client))
                                     .toList(),
                             true);
         }
