@@ -20,6 +20,8 @@ interface ClusterPair {
 
     List<TopicDefinition> listTopics(String datacenter);
 
+    Map<String, String> readTopicIds(String datacenter);
+
     /** Returns the same snapshot throughout the poll. */
     ConsumptionSnapshot readConsumption(String datacenter);
 

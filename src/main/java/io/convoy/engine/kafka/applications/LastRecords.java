@@ -144,8 +144,7 @@ final class LastRecords {
                         clusters.readConsumption(to).groups().stream()
                                 .filter(group -> context.direction() == Direction.BACK
                                         && here.findGroup(group.name()).isEmpty())
-                                .map(group -> new GroupState(
-                                        group.name(), 0, group.committed().keySet(), Map.of())))
+                                .map(this::toAbsentGroup))
                 .filter(group -> isChecked.test(group.name()))
                 .toList();
         DrainStatus status = DrainStatus.of(clusters.openLogs(from), new ConsumptionSnapshot(logs, groups));
@@ -158,6 +157,14 @@ final class LastRecords {
                                 GroupWaivers.toObjection(group.name(), "in " + from + " " + lags.get(group.name())))
                         .toList(),
                 context);
+    }
+
+    private GroupState toAbsentGroup(GroupState group) {
+        Set<String> finished = FinishedReads.listTopics(group, clusters, from, context.notes());
+        Set<PartitionId> unread = group.committed().keySet().stream()
+                .filter(partition -> !finished.contains(partition.topic()))
+                .collect(Collectors.toSet());
+        return new GroupState(group.name(), 0, unread, Map.of());
     }
 
     /** Returns the sum of the end offsets of each of the topics whose order is not waived. */

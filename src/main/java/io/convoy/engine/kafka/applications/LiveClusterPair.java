@@ -38,6 +38,7 @@ final class LiveClusterPair implements ClusterPair {
     private final MirrorMakerReconciler reconciler;
     private final StepContext context;
     private final Map<String, ConsumptionSnapshot> snapshots = new HashMap<>();
+    private final Map<String, Map<String, String>> topicIds = new HashMap<>();
     private final Map<String, List<ProducerTrace>> producers = new HashMap<>();
     private final Map<String, MirrorOffsets> copiedOffsets = new HashMap<>();
     private final Map<String, Map<PartitionId, Long>> stableOffsets = new HashMap<>();
@@ -51,6 +52,12 @@ final class LiveClusterPair implements ClusterPair {
     @Override
     public List<TopicDefinition> listTopics(String datacenter) {
         return admin(datacenter).useSnapshot().listTopics();
+    }
+
+    @Override
+    public Map<String, String> readTopicIds(String datacenter) {
+        return topicIds.computeIfAbsent(
+                datacenter, side -> new LiveTopicLogs(admin(side).useSnapshot()).readTopicIds());
     }
 
     @Override

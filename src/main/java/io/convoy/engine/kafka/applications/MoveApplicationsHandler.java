@@ -95,6 +95,9 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
             movers.forEach(ApplicationMover::returnWithoutDestination);
         } else {
             try {
+                if (!poll.isMirrored()) {
+                    FinishedReads.record(poll.clusters(), step.destination(), context);
+                }
                 advanceAll(movers);
                 return summarize(poll, movers);
             } catch (UnreachableKafkaException e) {

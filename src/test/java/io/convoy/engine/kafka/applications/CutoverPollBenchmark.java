@@ -108,6 +108,11 @@ class CutoverPollBenchmark implements ClusterPair {
     }
 
     @Override
+    public Map<String, String> readTopicIds(String datacenter) {
+        return Map.of();
+    }
+
+    @Override
     public ConsumptionSnapshot readConsumption(String datacenter) {
         return Objects.requireNonNull(snapshots.get(datacenter));
     }

@@ -105,6 +105,11 @@ final class FakeClusterPair implements ClusterPair {
     }
 
     @Override
+    public Map<String, String> readTopicIds(String datacenter) {
+        return Map.of();
+    }
+
+    @Override
     public ConsumptionSnapshot readConsumption(String datacenter) {
         if (isDestinationDown && datacenter.equals(NEW)) {
             throw new UnreachableKafkaException("No broker answers");
