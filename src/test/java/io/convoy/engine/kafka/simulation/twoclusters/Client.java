@@ -56,9 +56,6 @@ final class Client {
     /** No ACL keeps it from writing. */
     boolean isSuperUser;
 
-    /** Its owner has followed the warning of the plan about pauses after the move. */
-    boolean resetsToEarliest;
-
     Client(String name, List<String> reads, List<String> writes) {
         this.name = name;
         this.reads = new ArrayList<>(reads);

@@ -80,8 +80,6 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
 
     private void interrupt(Chosen chosen, Function<Client, Outage> cause) {
         estate.findClient(chosen.text(CLIENT)).ifPresent(client -> {
-            client.resetsToEarliest |=
-                    estate.isWarnedOfOffsetsRetention && estate.source.isRetired() && !client.consumers.isEmpty();
             cause.apply(client).extend(chosen.duration(DURATION));
             workload.read(client);
         });

@@ -38,8 +38,6 @@ final class Estate {
     /** The objections whose consequence the operator has accepted by name, such as {@code order:audit}. */
     final Set<String> acceptedLosses = new TreeSet<>();
 
-    boolean isWarnedOfOffsetsRetention;
-
     Estate(MoveOptions options) {
         this.options = options;
         this.destination = new RecordCluster("new", options.offsetsRetention());

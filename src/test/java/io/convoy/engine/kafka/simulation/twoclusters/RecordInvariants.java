@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.simulation.twoclusters;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.applications.ApplicationRow;
 import io.convoy.migration.execution.applications.ApplicationStatus;
@@ -9,6 +11,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -21,7 +25,13 @@ final class RecordInvariants {
     private record Sequence(String reader, String writer, TopicPartition partition) {}
 
     private final Estate estate;
-    private final Map<Sequence, Write> latestReceived = new HashMap<>();
+    private final Map<Sequence, RecordLog.Entry> latestReceived = new HashMap<>();
+
+    /** The clients that were reading the destination when Convoy deleted the source. */
+    private final Set<Client> activeAtDeletion = new HashSet<>();
+
+    private final SetMultimap<Client, TopicPartition> offsetsAfterRun = HashMultimap.create();
+    private final SetMultimap<Client, Write> excusedSkips = HashMultimap.create();
 
     /** A breach within a call of Convoy is thrown later, so that Convoy cannot catch it. */
     private @Nullable Violation violation;
@@ -38,8 +48,22 @@ final class RecordInvariants {
         }
     }
 
+    /**
+     * Excuses the risk that the plan names for a lower offsets retention, once the run has ended. It covers only offsets that
+     * still exist, of groups whose pause began after the source's deletion.
+     */
+    void excuseLaterExpiry() {
+        for (Client client : activeAtDeletion) {
+            Optional.ofNullable(estate.destination.groups.get(client.name))
+                    .ifPresent(group -> offsetsAfterRun.putAll(client, group.commits.keySet()));
+        }
+    }
+
     /** Checks the records before the position at which a consumer starts. */
     void checkStart(Client client, RecordCluster cluster, List<Write> passed, boolean hasOffset) {
+        passed.stream()
+                .filter(write -> !hasOffset && offsetsAfterRun.containsEntry(client, write.partition))
+                .forEach(write -> excusedSkips.put(client, write));
         passed.stream()
                 .filter(write -> isOwed(write, client))
                 .findFirst()
@@ -63,14 +87,20 @@ final class RecordInvariants {
         } else if (!client.received.get(write.id)) {
             client.received.set(write.id);
             client.receivedPartitions.add(write.partition);
-            checkOrder(client, write);
+            checkOrder(client, write, entry);
         }
     }
 
-    private void checkOrder(Client client, Write write) {
-        Write previous = latestReceived.put(new Sequence(client.name, write.writer, write.partition), write);
+    private void checkOrder(Client client, Write write, RecordLog.Entry entry) {
+        RecordLog.Entry latest = Objects.requireNonNullElse(
+                latestReceived.put(new Sequence(client.name, write.writer, write.partition), entry), entry);
+        Write previous = latest.payload().write();
         if (previous != null && previous.id > write.id && isRequired(write) && isOrdered(write.partition.topic())) {
-            report(Invariant.INTEGRITY, "reordered", client + " gets " + write + ", after " + previous);
+            report(
+                    Invariant.INTEGRITY,
+                    "reordered",
+                    client + " gets " + write + ", after " + (latest.isAborted() ? "an aborted copy of " : "")
+                            + previous);
         }
     }
 
@@ -132,6 +162,11 @@ final class RecordInvariants {
 
     /** MirrorMaker promises that the other cluster has every record, and a drain-out that every group has read it. */
     private void checkDestruction(RecordCluster cluster, RecordTopic topic) {
+        if (cluster.equals(estate.source)) {
+            estate.clients.stream()
+                    .filter(client -> client.consumers.containsKey(estate.destination))
+                    .forEach(activeAtDeletion::add);
+        }
         for (RecordLog log : topic.logs) {
             Set<Write> kept = new HashSet<>(listWrites(estate.getOther(cluster), log.id));
             log.listWrites().stream()
@@ -197,7 +232,10 @@ final class RecordInvariants {
     }
 
     private boolean isOwed(Write write, Client client) {
-        return !client.received.get(write.id) && client.reads.contains(write.partition.topic()) && isRequired(write);
+        return !client.received.get(write.id)
+                && client.reads.contains(write.partition.topic())
+                && isRequired(write)
+                && !excusedSkips.containsEntry(client, write);
     }
 
     private boolean isRequired(Write write) {

@@ -74,8 +74,7 @@ final class TwoKafkaWorld implements World {
                 beans.get(beans.findType("TwoClusterPlanners")),
                 options.isMirrored() ? "mirrorMakerPlanner" : "drainOutPlanner");
         plan = planner.createPlan("simulation", cluster);
-        estate.isWarnedOfOffsetsRetention =
-                plan.findings().stream().anyMatch(finding -> finding.subject().equals(OffsetsRetention.KEY));
+
         if (plan.isBlocked()) {
             throw new AssertionError("The plan is blocked: " + plan.findings());
         }
@@ -153,9 +152,16 @@ final class TwoKafkaWorld implements World {
         VirtualTime.every(CLEANUP_INTERVAL, () -> Stream.of(estate.source, estate.destination)
                 .filter(RecordCluster::isAvailable)
                 .forEach(side -> {
+                    if (side.equals(estate.destination) && convoy.state().isFinal() && warnsOfOffsetsRetention()) {
+                        records.excuseLaterExpiry();
+                    }
                     records.checkRetention(side);
                     side.cleanUp();
                 }));
+    }
+
+    private boolean warnsOfOffsetsRetention() {
+        return plan.findings().stream().anyMatch(finding -> finding.subject().equals(OffsetsRetention.KEY));
     }
 
     @Override

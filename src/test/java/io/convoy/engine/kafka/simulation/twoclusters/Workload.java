@@ -143,7 +143,6 @@ final class Workload {
      */
     private boolean startsAtEarliest(Client client, RecordCluster cluster, RecordLog log, Optional<Long> committed) {
         return client.isCache
-                || client.resetsToEarliest
                 || (!estate.options.isMirrored() && cluster.equals(estate.destination))
                 || !client.receivedPartitions.contains(log.id)
                 || committed.filter(offset -> offset < log.start).isPresent();
