@@ -62,10 +62,12 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
                 isForced,
                 memory,
                 context.proof());
-        new RemainingNodes(ring.peersIn(step.datacenter()).stream()
-                        .map(Peer::address)
-                        .filter(address -> !address.equals(step.address()) && !address.equals(leavingAddress))
-                        .count())
+        new RemainingNodes(
+                        ring.peersIn(step.datacenter()).stream()
+                                .map(Peer::address)
+                                .filter(address -> !address.equals(step.address()) && !address.equals(leavingAddress))
+                                .count(),
+                        Optional.of(context.step()))
                 .saveTo(context.notes(), step.datacenter());
         if (state.hasLeft() && leavingAddress.equals(step.address())) {
             return Outcome.done(state.description());

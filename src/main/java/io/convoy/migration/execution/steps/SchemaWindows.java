@@ -85,13 +85,32 @@ final class SchemaWindows {
      */
     static boolean isBetweenDecommissions(Position position, RunNotes notes) {
         return position.direction() == Direction.FORWARD
-                && position.plan().steps().stream()
-                        .skip(position.step())
-                        .map(PlannedStep::apply)
-                        .takeWhile(step -> !replicatesAuth(step))
-                        .flatMap(step -> step.traits().stream(StepTrait.Decommissions.class))
-                        .limit(1)
-                        .anyMatch(step -> RemainingNodes.existIn(notes, step.datacenter()));
+                && (awaitsPlannedDecommission(position, notes) || hasLastDecommissionLeftNodes(position, notes));
+    }
+
+    /** A node that has joined late has no step until its amendment is approved. */
+    private static boolean hasLastDecommissionLeftNodes(Position position, RunNotes notes) {
+        for (int index = position.step() - 1; index >= 0; index--) {
+            Optional<StepTrait.Decommissions> decommission =
+                    position.plan().outline().traitsAt(index).find(StepTrait.Decommissions.class);
+            if (decommission.isPresent()) {
+                return RemainingNodes.existAfter(
+                        notes,
+                        decommission.get().datacenter(),
+                        position.plan().steps().get(index).id());
+            }
+        }
+        return false;
+    }
+
+    private static boolean awaitsPlannedDecommission(Position position, RunNotes notes) {
+        return position.plan().steps().stream()
+                .skip(position.step())
+                .map(PlannedStep::apply)
+                .takeWhile(step -> !replicatesAuth(step))
+                .flatMap(step -> step.traits().stream(StepTrait.Decommissions.class))
+                .limit(1)
+                .anyMatch(step -> RemainingNodes.existIn(notes, step.datacenter()));
     }
 
     private static boolean removesNodes(Step step, boolean isForward) {

@@ -17,9 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The windows in the sample plans, which tests keep equal to what the planners make. */
 class SchemaWindowsTest {
@@ -53,18 +56,31 @@ class SchemaWindowsTest {
         Predicate<Position> isBetween = position -> SchemaWindows.isBetweenDecommissions(position, notes);
 
         assertThat(listSteps(provisioned, Direction.FORWARD, isBetween)).isEmpty();
-        new RemainingNodes(1).saveTo(notes, "dc_old");
+        new RemainingNodes(1, Optional.empty()).saveTo(notes, "dc_old");
         assertThat(listSteps(provisioned, Direction.FORWARD, isBetween))
                 .contains("decommission-127.1.1.3")
                 .doesNotContain("withdraw-system_auth");
-        new RemainingNodes(0).saveTo(notes, "dc_old");
+        new RemainingNodes(0, Optional.empty()).saveTo(notes, "dc_old");
         assertThat(listSteps(provisioned, Direction.FORWARD, isBetween)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.1.1.3, 1, true", "127.1.1.3, 0, false", "127.1.1.2, 1, false"})
+    void tablesMayChangeAfterTheLastPlannedDecommissionOnlyIfItHasLeftANode(
+            String countedAt, int count, boolean mayChange) {
+        List<String> names = listSteps(provisioned, Direction.FORWARD, position -> true);
+        PlannedStep decommission = provisioned.steps().get(names.indexOf("decommission-" + countedAt));
+        RunNotes notes = JsonNotes.empty();
+        new RemainingNodes(count, Optional.of(decommission.id())).saveTo(notes, "dc_old");
+        Position withdrawal = new Position(provisioned, names.indexOf("withdraw-system_auth"), Direction.FORWARD);
+
+        assertThat(SchemaWindows.isBetweenDecommissions(withdrawal, notes)).isEqualTo(mayChange);
     }
 
     @Test
     void tablesMayChangeAtAStepThatWasAddedBetweenDecommissions() {
         RunNotes notes = JsonNotes.empty();
-        new RemainingNodes(1).saveTo(notes, "dc_old");
+        new RemainingNodes(1, Optional.empty()).saveTo(notes, "dc_old");
         List<PlannedStep> steps = new ArrayList<>(provisioned.steps());
         List<String> names = listSteps(provisioned, Direction.FORWARD, position -> true);
         Collections.rotate(steps.subList(names.indexOf("verify-dc_new"), names.indexOf("decommission-127.1.1.3")), -1);
