@@ -37,10 +37,18 @@ final class EarlierLosses {
                         hostId,
                         ring.at().plusNanos(1)));
             }
-            if (counted.contains(hostId)
+            // An earlier release did not notice a replacement that kept its host id.
+            boolean hasNewStorage = node.counters()
+                    .flatMap(HintLossSnapshot.NodeCounters::findFirstStart)
+                    .filter(start -> start.isAfter(baseline.at()) && start.isBefore(recordStart))
+                    .isPresent();
+            if (hasNewStorage
+                    || counted.contains(hostId)
                     || noted.getOrDefault(hostId, Instant.MIN).isAfter(baseline.at())) {
                 losses.add(PossibleLoss.ofNode(
-                        baseline.hasNode(hostId) ? PossibleLoss.Cause.DROPPED_HINTS : PossibleLoss.Cause.NEW_STORAGE,
+                        baseline.hasNode(hostId) && !hasNewStorage
+                                ? PossibleLoss.Cause.DROPPED_HINTS
+                                : PossibleLoss.Cause.NEW_STORAGE,
                         node.datacenter(),
                         hostId,
                         recordStart));

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.baseline;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,6 +64,11 @@ public record HintLossSnapshot(
             addresses.forEach(remaining::remove);
             return new NodeCounters(
                     address, datacenter, startMillis, remaining, keepsHints, undelivered, storageId, clientWrites);
+        }
+
+        /** The storage id is the time of the node's first start, in microseconds. */
+        Optional<Instant> findFirstStart() {
+            return storageId.map(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS));
         }
 
         boolean isSameProcess(NodeCounters other) {
@@ -136,6 +142,12 @@ public record HintLossSnapshot(
 
     public static String writesKey(String datacenter, String keyspace) {
         return datacenter + "/" + keyspace;
+    }
+
+    /** Returns whether a node of these datacenters is only in the earlier snapshot. */
+    public boolean lacksNodeOf(HintLossSnapshot earlier, List<String> datacenters) {
+        return earlier.countersByHostId().entrySet().stream()
+                .anyMatch(node -> datacenters.contains(node.getValue().datacenter()) && !hasNode(node.getKey()));
     }
 
     /** Returns whether the node answered when the snapshot was taken. */

@@ -5,7 +5,6 @@ import io.convoy.engine.cassandra.baseline.PossibleLoss.Cause;
 import io.convoy.engine.cassandra.baseline.RingObservation.ObservedNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,11 +91,8 @@ final class LossDetector {
         }
     }
 
-    /** The storage id is the time of the node's first start, in microseconds. */
     private boolean hasStorageOlderThanRecord(NodeCounters node) {
-        return node.storageId()
-                .filter(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS).isBefore(recordStart))
-                .isPresent();
+        return node.findFirstStart().filter(recordStart::isAfter).isPresent();
     }
 
     private void checkStorage(String hostId, ObservedNode known, Optional<Long> previous, Optional<Long> current) {

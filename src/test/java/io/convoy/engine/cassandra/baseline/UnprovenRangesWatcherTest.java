@@ -187,8 +187,8 @@ class UnprovenRangesWatcherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void hintsThatWereDroppedBeforeAnUpgradeStillNameTheirNode(boolean isCounterReset) {
+    @ValueSource(strings = {"counted hints", "noted hints", "replacement"})
+    void aLossBeforeAnUpgradeStillNamesItsNode(String loss) {
         String hostId = ring.newNode.hostId().toString();
         ClusterConnections nodes = connections.forCluster(CLUSTER);
         ComparisonBaselines baselines = new InMemoryComparisonBaselines();
@@ -198,7 +198,10 @@ class UnprovenRangesWatcherTest {
                 Set.of("shop"),
                 NodeHintCounts.takeSnapshot(nodes, Ring.of(nodes).addresses(), START, connections.executor()));
         notes = JsonNotes.empty();
-        if (isCounterReset) {
+        if (loss.equals("replacement")) {
+            ring.newNode.startMillis++;
+            ring.newNode.storageId = Optional.of(START.plusSeconds(60).toEpochMilli() * 1_000);
+        } else if (loss.equals("noted hints")) {
             notes.put(EarlierLosses.HISTORY_KEY, new EarlierLosses.HintHistory(Map.of(hostId, START.plusSeconds(60))));
             ring.oldNode.startMillis++;
         } else {
