@@ -193,7 +193,7 @@ final class MissedWritesProof implements ClientGateProof {
         HintBacklog backlog =
                 known.get().backlog().plusSettled(current.countDeliveriesResetSince(reference, cutover.destination()));
         if (!unproven.isSmallCluster()
-                && !reference.startTimes().keySet().stream().allMatch(current::hasNode)) {
+                && current.lacksNodeOf(reference, List.of(cutover.origin(), cutover.destination()))) {
             // That node's ranges are unproven anyway. The deletion guard still counts its hints as missing.
             backlog = backlog.withDepartedTarget(context.now());
         }

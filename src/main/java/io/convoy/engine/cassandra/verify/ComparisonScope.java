@@ -117,9 +117,10 @@ record ComparisonScope(
                         .collect(Collectors.toSet()));
     }
 
-    /** A repair with the old replicas is enough for the clients. The full pass before the deletion compares its result. */
+    /** A repair with the old replicas is enough for the clients, unless a pass is short and so unsampled. The full pass before the deletion compares its result. */
     private boolean isCopiedAgain(String hostId, String keyspace) {
         return isProvisional()
+                && !unsampled.orElse(false)
                 && repair.filter(first -> first.hostIds().contains(hostId)
                                 && first.keyspacesWithSource().contains(keyspace))
                         .isPresent();

@@ -22,12 +22,16 @@ record TreeComparison(String key, LedgerPlanner planner, List<String> tables, Do
             Keyspace keyspace, VerifyDatacenter step, ComparisonScope scope, RepairClusterSnapshot snapshot) {
         String name = keyspace.name();
         PartSelection selection = PartSelection.of(step, Optional.of(scope), name);
-        Function<PartSelection, LedgerPlanner> plannerFor = parts -> LedgerPlanner.forComparison(
+        // The gate that starts stopped clients does not compare a large cluster again.
+        boolean repeatsReplacedNodes = step.standstill().orElse(false);
+        Function<PartSelection, LedgerPlanner> plannerFor = parts -> new LedgerPlanner(
                 snapshot,
                 keyspace,
                 snapshot.addressesIn(List.of(step.source(), step.datacenter())),
                 snapshot.addressesIn(List.of(step.datacenter())),
-                parts);
+                parts,
+                Optional.empty(),
+                repeatsReplacedNodes);
         List<String> tables = RepairClusterSnapshot.tableNames(keyspace)
                 .filter(table -> !scope.isScanned(name, table))
                 .toList();

@@ -177,6 +177,24 @@ class RepeatedComparisonTest {
         assertThat(compare(AGAIN)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1024, true", "1048576, false"})
+    void aDowntimeComparesARepairWithTheOldReplicasIfAPassIsShort(int mebibytes, boolean isCompared) {
+        run = new GuardedStep(PLAN, CLUSTER, "withdraw", Direction.FORWARD, Duration.ofMinutes(5));
+        ring.mebibytesOfRows = mebibytes;
+        ring.keyspaces.put("shop", perDatacenter(OLD, 2, NEW, 2));
+        compare(FIRST);
+        ring.newNode.startMillis++;
+        ring.newNode.storageId = Optional.of(2L);
+        compare(AGAIN);
+        ring.oldNode.lostHints = 1;
+
+        List<String> commands = compare(STANDSTILL);
+
+        assertThat(commands).startsWith("repair of " + NEW + "," + OLD);
+        assertThat(commands.contains(EVERY_TABLE)).isEqualTo(isCompared);
+    }
+
     @Test
     void aNodeThatDoesNotTellItsStorageIsRepairedAndCannotRepeatThePass() {
         ring.newNode.storageId = Optional.empty();
