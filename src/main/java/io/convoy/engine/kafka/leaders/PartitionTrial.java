@@ -62,7 +62,11 @@ record PartitionTrial(
             this(position, changes, changedAt, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
-        Track advance(ClientPosition current, Stage stage, Instant now) {
+        Track advance(ClientPosition current, Stage stage, Instant previousSample, Instant now) {
+            // A late sample does not show when the client advanced, so it must not make a steady one look sporadic.
+            boolean staysSteady = changes >= 2
+                    && isRecent(previousSample)
+                    && previousSample.plus(BASELINE.dividedBy(2)).isBefore(now);
             long distance = Math.abs(current.value() - position.value());
             Optional<WriteRate> newRate = stage == Stage.BEFORE_ELECTION && position.kind() != Kind.GROUP
                     ? Optional.of(rate.orElse(WriteRate.begin(now)).add(distance, now))
@@ -79,7 +83,7 @@ record PartitionTrial(
                     ? new Track(position, changes, changedAt, newRate, excused, newPeak)
                     : new Track(
                             current,
-                            stage == Stage.ELECTED || isRecent(now) ? changes + 1 : 1,
+                            stage == Stage.ELECTED || isRecent(now) || staysSteady ? changes + 1 : 1,
                             now,
                             newRate,
                             excused,
@@ -137,13 +141,14 @@ record PartitionTrial(
         return new PartitionId(topic, partition);
     }
 
-    PartitionTrial addSample(List<ClientPosition> positions, boolean hasNewLeader, Instant now) {
+    PartitionTrial addSample(
+            List<ClientPosition> positions, boolean hasNewLeader, Instant previousSample, Instant now) {
         Map<String, Track> known =
                 tracks.stream().collect(Collectors.toMap(track -> track.position.name(), track -> track));
         List<Track> updated = positions.stream()
                 .filter(position -> stage == Stage.BEFORE_ELECTION || known.containsKey(position.name()))
                 .map(position -> known.getOrDefault(position.name(), new Track(position, 0, now))
-                        .advance(position, stage, now))
+                        .advance(position, stage, previousSample, now))
                 .toList();
         Optional<AnonymousWrites> writes = anonymous.flatMap(
                 earlier -> findAnonymousRecords(positions).map(records -> earlier.add(records, hasNewLeader, now)));

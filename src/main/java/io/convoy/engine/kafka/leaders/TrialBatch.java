@@ -86,7 +86,7 @@ record TrialBatch(
         List<PartitionTrial> samples = new ArrayList<>();
         partitions.forEach((id, newLeader) -> {
             PartitionTrial sample = known.getOrDefault(id, PartitionTrial.begin(id, now))
-                    .addSample(positions.getOrDefault(id, List.of()), newLeader.isPresent(), now);
+                    .addSample(positions.getOrDefault(id, List.of()), newLeader.isPresent(), sampledAt, now);
             samples.add(sample);
             newLeader.ifPresent(broker ->
                     proven.computeIfAbsent(broker, unused -> new ArrayList<>()).addAll(sample.listProven()));

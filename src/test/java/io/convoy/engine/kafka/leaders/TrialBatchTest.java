@@ -147,6 +147,17 @@ class TrialBatchTest {
     }
 
     @Test
+    void aSlowScanBeforeTheElectionDoesNotHideAGroup() {
+        LongUnaryOperator steady = TrialBatchTest::advanceSteadily;
+        TrialBatch batch = sampleUntil(12, steady, steady, steady);
+        for (int second = 28; second <= 48; second += 2) {
+            batch = addSample(batch, second, unused -> 28);
+        }
+
+        assertThat(batch.listOverdue()).hasSize(1);
+    }
+
+    @Test
     void aClientThatWroteOnlyOnceIsNotAwaited() {
         LongUnaryOperator once = second -> second < 8 ? 0 : 1;
 
