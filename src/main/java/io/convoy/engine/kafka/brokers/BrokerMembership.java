@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.LiveBrokers;
+import io.convoy.engine.kafka.partitions.LeftoverCordons;
 import io.convoy.engine.kafka.partitions.MovePartitionsHandler;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.inventory.model.Cluster;
@@ -131,6 +132,7 @@ public final class BrokerMembership implements NodeMembershipCheck {
         }
         LiveCluster liveCluster = connections.getCluster(context.cluster());
         LiveBrokers liveBrokers = readLiveBrokers(liveCluster);
+        LeftoverCordons.removeFrom(liveCluster, liveBrokers, context.notes());
         Map<BrokerId, Long> replicas = countReplicas(liveCluster);
         Optional<String> unidentifiedNode = describeUnidentifiedNode(nodes, liveBrokers, replicas);
         if (unidentifiedNode.isPresent()) {

@@ -171,7 +171,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         if (outcome instanceof Outcome.Done done) {
             uncordonTracker.forgetRun(context.run());
             producerLatency.stopMeasuring(context.cluster());
-            return cordons.cordonSourceBrokers(done);
+            return cordons.cordonSourceBrokers(done, context);
         }
         return outcome;
     }
