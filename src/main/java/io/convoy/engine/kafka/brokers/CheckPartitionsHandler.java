@@ -2,6 +2,8 @@ package io.convoy.engine.kafka.brokers;
 
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.acls.AclReader;
+import io.convoy.engine.kafka.clients.EarlyProducers;
+import io.convoy.engine.kafka.clients.ProducerReader;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.model.KafkaView;
@@ -43,6 +45,10 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
         liveCluster.withAdmin(AclReader::new).readRights().checkSharedCluster(context.cluster()).stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .forEach(finding -> blockers.add(new MigrationBlocker(finding.message(), finding.remedy())));
+        if (blockers.isEmpty()) {
+            EarlyProducers.saveTo(
+                    context.notes(), liveCluster.withAdmin(ProducerReader::new).sampleProducers());
+        }
         return blockers.isEmpty()
                 ? Outcome.done(view.partitions().size() + " partitions have a leader and enough in-sync replicas, and"
                         + " none is being reassigned, on "

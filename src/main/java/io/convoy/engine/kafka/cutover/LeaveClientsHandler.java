@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.clients.BrokerMetricsReader;
 import io.convoy.engine.kafka.clients.ClientNames;
 import io.convoy.engine.kafka.clients.ClientSample;
 import io.convoy.engine.kafka.clients.ClientSampler;
+import io.convoy.engine.kafka.clients.EarlyProducers;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.leaders.LeaderTrials;
 import io.convoy.migration.execution.condition.KafkaCode;
@@ -120,7 +121,9 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
                 sampler.findNonIdempotentWrites(context.cluster(), context.now())
                         .topics(),
                 context.now());
-        return watch.withProducers(watch.producers().withEarlier(LeaderTrials.listProducerIds(context.notes())));
+        return watch.withProducers(watch.producers()
+                .withEarlier(EarlyProducers.listIn(context.notes()))
+                .withEarlier(LeaderTrials.listProducerIds(context.notes())));
     }
 
     private static boolean isProducerSampleDue(LeaveClients step, ClientWatch watch, Instant now) {
