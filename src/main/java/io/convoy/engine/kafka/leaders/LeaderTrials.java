@@ -175,16 +175,18 @@ public record LeaderTrials(
         preferOldReplicas();
         electOldLeaders();
         boolean isTimeUp = !context.now().isBefore(retreat.began().plus(LeaderRetreat.RESUME_TIME));
-        List<PartitionId> stuck = view.partitions().stream()
-                .filter(partition -> retreat.partitions().contains(partition.id()) && hasNewLeader(partition))
+        // A topic may have been deleted meanwhile, or recreated with fewer partitions.
+        List<PartitionState> remaining = view.partitions().stream()
+                .filter(partition -> retreat.partitions().contains(partition.id()))
+                .toList();
+        List<PartitionId> stuck = remaining.stream()
+                .filter(this::hasNewLeader)
                 .map(PartitionState::id)
                 .toList();
         boolean isCertain = retreat.isReported() || !stuck.isEmpty();
         Map<PartitionId, List<ClientPosition>> positions = isCertain
                 ? Map.of()
-                : readPositions(retreat.partitions().stream()
-                        .filter(partition -> view.hasTopic(partition.topic()))
-                        .toList());
+                : readPositions(remaining.stream().map(PartitionState::id).toList());
         boolean isConfirmed =
                 isCertain || retreat.isConfirmed(positions, loadBatch().listSuspectedClients(), context.now());
         if (!isTimeUp && (!stuck.isEmpty() || !isConfirmed)) {
