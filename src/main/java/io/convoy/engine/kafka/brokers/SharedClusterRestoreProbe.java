@@ -13,6 +13,7 @@ import io.convoy.migration.execution.guard.RestoreProbe;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KafkaStep;
@@ -56,7 +57,15 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
 
         List<Difference> differences = new ArrayList<>(findUnrecordedMoves(move.get(), view, context));
         if (position.completedSteps(GeneralStep.PointOfNoReturn.class).findAny().isEmpty()) {
-            differences.addAll(findRetiredBrokers(move.get(), view, context));
+            differences.addAll(findRetiredBrokers(
+                    move.get().source(), "that it runs until the point of no return", view, context));
+        }
+        if (position.direction() == RunState.Direction.FORWARD
+                && position.completedSteps(KafkaStep.JoinBrokers.class)
+                        .findAny()
+                        .isPresent()) {
+            differences.addAll(
+                    findRetiredBrokers(move.get().destination(), "that no rollback has removed it", view, context));
         }
         position.laterSteps(GeneralStep.ProvisionNodes.class)
                 .forEach(step -> differences.addAll(findStartedNodes(step, context.cluster())));
@@ -105,16 +114,15 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
                 .toList();
     }
 
-    /** A rollback would send the clients back to these brokers. */
+    /** The run, or its rollback, would send the clients to these brokers. */
     private static List<Difference> findRetiredBrokers(
-            KafkaStep.MovePartitions move, KafkaView view, StepContext context) {
+            List<Integer> brokers, String expected, KafkaView view, StepContext context) {
         List<Integer> lost = LostNode.listBrokerIds(context.notes());
-        return move.source().stream()
+        return brokers.stream()
                 .filter(id -> !lost.contains(id)
                         && view.findBroker(id).isEmpty()
                         && view.countReplicasOn(new BrokerId(id)) == 0)
-                .map(id ->
-                        new Difference("broker " + id, "empty and down", "that it runs until the point of no return"))
+                .map(id -> new Difference("broker " + id, "empty and down", expected))
                 .toList();
     }
 
