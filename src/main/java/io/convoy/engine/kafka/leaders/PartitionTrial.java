@@ -192,6 +192,12 @@ record PartitionTrial(
                 .toList();
     }
 
+    PartitionTrial extendBaseline(Instant now) {
+        return stage == Stage.BEFORE_ELECTION
+                ? new PartitionTrial(topic, partition, stage, now, tracks, dueOffset, anonymous)
+                : this;
+    }
+
     PartitionTrial withTracks(List<Track> judged) {
         return new PartitionTrial(topic, partition, stage, since, judged, dueOffset, anonymous);
     }

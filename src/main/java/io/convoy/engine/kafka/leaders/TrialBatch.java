@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.leaders.PartitionTrial.Stage;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +32,9 @@ record TrialBatch(
 
     private static final int GROWTH_PER_PASS = 3;
     private static final int MAX_SIZE = 500;
+
+    /** After an interruption, Kafka may elect the new leader before another baseline is complete. Earlier samples serve up to this age. */
+    private static final Duration MAX_BASELINE_AGE = Duration.ofMinutes(2);
 
     /** A client, and the partition in which it stopped. */
     record Suspect(String client, String topic, int partition) {}
@@ -75,12 +79,14 @@ record TrialBatch(
             Map<PartitionId, Optional<BrokerId>> partitions,
             Map<PartitionId, List<ClientPosition>> positions,
             Instant now) {
-        // After a pause, earlier samples no longer say who is advancing.
+        // After a pause, the election waits for new samples of who is advancing.
         boolean isContinuous = sampledAt.plus(PartitionTrial.PATIENCE).isAfter(now);
         // The scan of a large cluster also delays a sample, and can hide one of two commits.
         boolean isOnTime = sampledAt.plus(PartitionTrial.PATIENCE.dividedBy(2)).isAfter(now);
         Map<PartitionId, PartitionTrial> known = trials.stream()
-                .filter(trial -> isContinuous || trial.stage() != Stage.BEFORE_ELECTION)
+                .filter(trial ->
+                        sampledAt.plus(MAX_BASELINE_AGE).isAfter(now) || trial.stage() != Stage.BEFORE_ELECTION)
+                .map(trial -> isContinuous ? trial : trial.extendBaseline(now))
                 .collect(Collectors.toMap(PartitionTrial::id, trial -> trial));
         Map<BrokerId, List<ClientPosition>> proven = new HashMap<>();
         List<PartitionTrial> samples = new ArrayList<>();
