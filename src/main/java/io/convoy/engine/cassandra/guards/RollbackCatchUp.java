@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.baseline.DowntimeBound;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.RunCode;
@@ -15,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Keeps clients from returning to old replicas that have missed their writes. A rollback may be an escape, so it waits
- * only while every new node answers, and only for a short comparison.
+ * only while the new datacenter can serve its clients, and only for a short comparison.
  */
 record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, StepContext context) {
 
@@ -29,12 +30,24 @@ record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, 
                 clusterAccess.readHintLossSnapshot(context.cluster(), ring.addresses(), context.now());
         UnprovenRanges unproven = UnprovenRanges.observe(context.notes(), reading, ring);
         List<Peer> newNodes = ring.peersIn(cutover.origin());
-        if (newNodes.isEmpty()
-                || !newNodes.stream().map(Peer::hostId).allMatch(reading::hasNode)
+        List<String> silent = newNodes.stream()
+                .filter(node -> !reading.hasNode(node.hostId()))
+                .map(Peer::address)
+                .toList();
+        if (silent.size() == newNodes.size()
+                || !hasQuorumWithout(silent.size(), layout)
                 || unproven.isIdleSince(
                         cutover.origin(),
                         unproven.findCopyStart(cutover.origin()).orElse(Instant.EPOCH))) {
             return Optional.empty();
+        }
+        boolean canCompare = DowntimeBound.allowsFullPass(context.cluster(), unproven);
+        if (!silent.isEmpty()) {
+            // A crash loses the newest hints, so the wait is of little use without the comparison after it.
+            return canCompare
+                    ? block("Nodes that do not answer may hold hints for " + cutover.destination() + ", and "
+                            + cutover.origin() + " still has a quorum. Start or replace " + String.join(", ", silent))
+                    : Optional.empty();
         }
         List<Peer> downNodes = clusterAccess.listDownNodes(context.cluster(), ring);
         if (downNodes.containsAll(newNodes)) {
@@ -42,9 +55,15 @@ record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, 
                     + ". Restore the network between them");
         }
         OpenLosses due = cutover.findDueLosses(unproven, layout);
-        return due.isEmpty() || !DowntimeBound.allowsFullPass(context.cluster(), unproven)
-                ? Optional.empty()
-                : compare(due, downNodes);
+        return due.isEmpty() || !canCompare ? Optional.empty() : compare(due, downNodes);
+    }
+
+    /** Assumes that the silent nodes share a range, so that clients without a quorum are never held. */
+    private boolean hasQuorumWithout(int silentNodes, GuardClusterAccess.ReplicaLayout layout) {
+        return layout.keyspaces().keySet().stream()
+                .filter(keyspace -> !Keyspace.isSystem(keyspace))
+                .mapToInt(keyspace -> layout.countReplicas(keyspace, cutover.origin()))
+                .allMatch(replicas -> replicas == 0 || replicas > 2 * silentNodes);
     }
 
     private Optional<Outcome> compare(OpenLosses due, List<Peer> downNodes) {
