@@ -58,6 +58,9 @@ interface GuardClusterAccess {
      */
     boolean canMissWritesUndetected(Cluster cluster, String keyspace);
 
+    /** Returns whether one of the nodes has ever truncated a table of the keyspace. */
+    boolean hasTruncatedTable(Cluster cluster, String keyspace, List<Peer> nodes);
+
     /**
      * Starts or advances the comparison of rows between two datacenters, and returns its current outcome. A finished
      * comparison has stored a {@link HintLossSnapshot}, against which later restarts and lost hints are detected.

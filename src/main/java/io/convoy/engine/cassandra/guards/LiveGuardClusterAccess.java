@@ -13,6 +13,7 @@ import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.engine.cassandra.ring.Truncations;
 import io.convoy.engine.cassandra.verify.ComparisonMemory;
 import io.convoy.engine.cassandra.verify.KeyspaceRepairProgress;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
@@ -129,6 +130,17 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
         return SchemaReader.readKeyspaces(node).stream()
                 .anyMatch(candidate ->
                         candidate.name().equals(keyspace) && SchemaReader.canMissWritesWithoutHints(node, candidate));
+    }
+
+    @Override
+    public boolean hasTruncatedTable(Cluster cluster, String keyspace, List<Peer> nodes) {
+        return !Truncations.listTablesAfter(
+                        connections.forCluster(cluster),
+                        nodes.stream().map(Peer::address).toList(),
+                        keyspace,
+                        Instant.EPOCH,
+                        connections.executor())
+                .isEmpty();
     }
 
     @Override

@@ -287,7 +287,8 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             StepContext context) {
         Outcome outcome = clusterAccess.pollComparison(removal.toComparison(pass.isFull()), context);
         if (outcome instanceof Outcome.Failed failed) {
-            return raiseObjection(removal, context, explainIncompleteCopy(removal, context) + failed.reason());
+            return raiseObjection(
+                    removal, context, explainIncompleteCopy(removal, layout.ring(), context) + failed.reason());
         }
         if (outcome instanceof Outcome.NeedsOperator) {
             return StepObjections.raise(
@@ -321,13 +322,16 @@ final class ReplicaComparisonGuard implements DeletionGuard {
      * Leaves the repair to the operator. A rollback ends the schema freeze while streams may still arrive, so a repair
      * could copy the rows of a truncated table back to the old datacenter.
      */
-    private String explainIncompleteCopy(ReplicaRemoval removal, StepContext context) {
-        return removal.isRollback() && findBaseline(removal, List.of(), context).isEmpty()
-                ? "The rollback may have interrupted its copy. Unless one of its tables was truncated since then, run"
-                        + " 'nodetool repair --full " + removal.keyspace() + "' on every node of "
-                        + removal.leavingDatacenter()
-                        + ". Convoy keeps comparing it. "
-                : "";
+    private String explainIncompleteCopy(ReplicaRemoval removal, Ring ring, StepContext context) {
+        if (!removal.isRollback() || findBaseline(removal, List.of(), context).isPresent()) {
+            return "";
+        }
+        String remedy = clusterAccess.hasTruncatedTable(
+                        context.cluster(), removal.keyspace(), ring.peersIn(removal.leavingDatacenter()))
+                ? "Repair only the tables whose rows differ: a repair of the whole keyspace could bring truncated rows back"
+                : "Unless one of its tables was truncated since then, run 'nodetool repair --full " + removal.keyspace()
+                        + "' on every node of " + removal.leavingDatacenter();
+        return "The rollback may have interrupted its copy. " + remedy + ". Convoy keeps comparing it. ";
     }
 
     private Optional<HintLossSnapshot> findBaseline(ReplicaRemoval removal, List<Peer> downNodes, StepContext context) {

@@ -1,13 +1,20 @@
 package io.convoy.engine.cassandra.ring;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
+import io.convoy.engine.cassandra.connection.NodeResponses;
+import io.convoy.engine.cassandra.connection.UnreachableException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** Reads the nodes' records of each table's last truncation. */
 public final class Truncations {
@@ -22,9 +29,38 @@ public final class Truncations {
         return millis;
     }
 
-    public static boolean hasRecordAfter(CqlNode node, String keyspace, String table, Instant time) {
-        Map<String, Long> millis = decode(
+    /** Lists the keyspace's tables that one of the nodes has truncated after the time. Every node must answer. */
+    public static Set<String> listTablesAfter(
+            ClusterConnections cluster,
+            Collection<String> addresses,
+            String keyspace,
+            Instant time,
+            Executor executor) {
+        NodeResponses<Map<String, Long>> records =
+                NodeResponses.queryAll(addresses, address -> read(cluster.cqlNode(address)), executor);
+        if (!records.failures().isEmpty()) {
+            throw new UnreachableException("The records of truncations cannot be read: "
+                    + String.join("; ", records.failures().values()));
+        }
+        return cluster
+                .connectToAnyNode()
+                .queryRequiredRows("SELECT keyspace_name, table_name, id FROM system_schema.tables")
+                .stream()
+                .filter(row -> keyspace.equals(row.getString(0)))
+                .filter(row -> records.results().values().stream()
+                        .anyMatch(millis ->
+                                millis.getOrDefault(String.valueOf(row.getUuid(2)), 0L) > time.toEpochMilli()))
+                .map(row -> row.getString(1))
+                .collect(Collectors.toSet());
+    }
+
+    private static Map<String, Long> read(CqlNode node) {
+        return decode(
                 node.queryRequiredRows("SELECT truncated_at FROM system.local").get(0));
+    }
+
+    public static boolean hasRecordAfter(CqlNode node, String keyspace, String table, Instant time) {
+        Map<String, Long> millis = read(node);
         return node
                 .queryRows(
                         "SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",

@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Truncations;
+import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -47,6 +49,36 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
     /** A finished rebuild has checked for truncations. A rollback may have interrupted it. */
     boolean isCopyFinished(String keyspace) {
         return context.direction() == RunState.Direction.FORWARD || hasPassedComparison(keyspace);
+    }
+
+    /** Lists the differing tables that may have truncated rows, as {@code keyspace.table}. */
+    List<String> listTruncatedTables(Map<TablePart, SubrangeProgress> parts) {
+        Map<String, TablePart> byTable = new TreeMap<>();
+        parts.forEach((part, progress) -> {
+            if (!progress.differingKeys().isEmpty()) {
+                byTable.put(part.qualifiedTable(), part);
+            }
+        });
+        return byTable.values().stream()
+                .filter(this::mayHaveTruncatedRows)
+                .map(TablePart::qualifiedTable)
+                .toList();
+    }
+
+    /**
+     * Returns whether an interrupted copy may have brought truncated rows back. A restored run may not know when its copy
+     * began, so only the new nodes are asked, which have no records from before the move.
+     */
+    boolean mayHaveTruncatedRows(TablePart part) {
+        RepairClusterSnapshot snapshot = scopes.snapshot();
+        return !isCopyFinished(part.keyspace())
+                && Truncations.listTablesAfter(
+                                snapshot.clusterConnections(),
+                                snapshot.addressesIn(List.of(step.datacenter())),
+                                part.keyspace(),
+                                findStartOfLiveWrites(),
+                                scopes.executor())
+                        .contains(part.table());
     }
 
     /** A repair within a sample would hide a faulty copy, and leave the rest of it as it is. */

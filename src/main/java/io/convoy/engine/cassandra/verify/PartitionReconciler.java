@@ -86,6 +86,9 @@ record PartitionReconciler(
 
     private Reconciliation selectRows(TablePart first, Map<TablePart, SubrangeProgress> parts, CopyTrust trust) {
         Set<Long> tokens = collectTokens(first, parts);
+        if (trust.mayHaveTruncatedRows(first)) {
+            return Reconciliation.startWithinDatacenters(first, tokens);
+        }
         OpenLosses open = trust.scopes().readOpenLosses();
         Set<Long> across = new HashSet<>(
                 trust.canRepairMissedRows(first.keyspace(), keepsTombstones(first.keyspace(), first.table()), open)

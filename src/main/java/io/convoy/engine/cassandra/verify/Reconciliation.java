@@ -60,6 +60,19 @@ record Reconciliation(
                 Optional.empty());
     }
 
+    /** Leaves out the previews, which select rows for a repair across the datacenters. */
+    static Reconciliation startWithinDatacenters(TablePart part, Set<Long> tokens) {
+        return new Reconciliation(
+                part.keyspace(),
+                part.table(),
+                tokens,
+                Set.of(),
+                Stage.REPAIR_SOURCE,
+                Optional.empty(),
+                Optional.of(Cause.ROWS),
+                Optional.empty());
+    }
+
     boolean hasCause(Cause other) {
         return cause.orElse(Cause.ROWS) == other;
     }

@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -131,6 +132,11 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
             return new Outcome.Done(evidence);
         }
         if (outcome instanceof Outcome.Failed failed) {
+            Optional<Outcome> truncation = objectToRepair(
+                    trust.listTruncatedTables(comparison.toMemory().openParts()), step, context);
+            if (truncation.isPresent()) {
+                return truncation.get();
+            }
             Incident.recordOnce(
                     context.notes(),
                     "The comparison in step " + context.step() + " failed: " + failed.reason(),
@@ -155,6 +161,24 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 : "Some tables cannot be compared. Convoy keeps trying to read them";
         return StepObjections.raise(
                 CassandraCode.TABLES_UNCOMPARABLE, context, summary, report.listUncomparableTables(), RETRY_INTERVAL);
+    }
+
+    /** Replaces the advice to repair these tables, which would copy their truncated rows to the old nodes. */
+    private static Optional<Outcome> objectToRepair(
+            List<String> truncatedTables, VerifyDatacenter step, StepContext context) {
+        String remedy = "It was truncated after its copy began, so " + step.datacenter()
+                + " may have deleted rows. Do not repair it."
+                + " Waive it to keep it as it is in " + step.source() + ", without the writes that only "
+                + step.datacenter() + " has."
+                + " Or save the rows that you need, then truncate or drop the table.";
+        return StepObjections.raise(
+                CassandraCode.ROWS_MAY_HAVE_RETURNED,
+                context,
+                "Truncated tables differ between the datacenters",
+                truncatedTables.stream()
+                        .map(table -> StepObjection.waivable("table", table, remedy))
+                        .toList(),
+                RETRY_INTERVAL);
     }
 
     /** Reads the waivers at once, because a query for each table would be repeated in every poll. */

@@ -243,6 +243,11 @@ final class SimulatedCassandra implements GuardClusterAccess {
     }
 
     @Override
+    public boolean hasTruncatedTable(Cluster cluster, String keyspace, List<Peer> nodes) {
+        return false;
+    }
+
+    @Override
     public boolean canMissWritesUndetected(Cluster cluster, String keyspace) {
         return keyspace.equals(COUNTERS);
     }
