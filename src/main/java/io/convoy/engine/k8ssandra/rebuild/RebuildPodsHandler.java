@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.rebuild;
 
+import io.convoy.common.base.ClusterName;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Rebuilds the pods of a datacenter one rack at a time, with asynchronous jobs of the Management API. A pod's rebuild
@@ -38,7 +40,13 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
     /** A copy of the step's memory, for the gaps of a run that is not being polled. */
     private static final NoteKey<PodJobs> JOBS = new NoteKey<>("rebuild-jobs", PodJobs.class);
 
+    /** The pods on which a poll has seen these jobs, and their client. */
+    private record JobLocations(Map<String, String> jobs, ManagementApiJobs api, List<PodNode> pods) {}
+
     private final KubernetesClients kubernetesClients;
+
+    /** Lets a gap begin while the API server is down. It is not stored, because the client may hold a private key. */
+    private final Map<ClusterName, JobLocations> lastLocations = new ConcurrentHashMap<>();
 
     RebuildPodsHandler(KubernetesClients kubernetesClients) {
         this.kubernetesClients = kubernetesClients;
@@ -57,12 +65,16 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
             }
             Map<String, String> jobs =
                     new TreeMap<>(memory.get().map(PodJobs::byPod).orElse(Map.of()));
+            ManagementApiJobs api = ManagementApiJobs.of(side, datacenter);
             try {
-                return rebuildNextRack(step, ManagementApiJobs.of(side, datacenter), pods, jobs, context.streams());
+                return rebuildNextRack(step, api, pods, jobs, context.streams());
             } finally {
                 memory.set(new PodJobs(jobs));
                 context.notes().put(JOBS.child(context.step()), new PodJobs(jobs));
-                context.streams().reportRunning(!jobs.values().stream().allMatch(COMPLETED::equals));
+                context.streams().reportRunning(hasOpenJob(jobs));
+                lastLocations.compute(
+                        context.cluster().name(),
+                        (cluster, earlier) -> hasOpenJob(jobs) ? new JobLocations(jobs, api, pods) : null);
             }
         });
     }
@@ -77,21 +89,39 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
                 .find(JOBS.child(context.step()))
                 .map(PodJobs::byPod)
                 .orElse(Map.of());
+        if (!hasOpenJob(jobs)) {
+            return true;
+        }
         try {
-            KubernetesSide side =
-                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
-            K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
-            ManagementApiJobs api = ManagementApiJobs.of(side, datacenter);
-            return side.listPods(datacenter).stream()
+            JobLocations locations = locateJobs(jobs, step, context);
+            return locations.pods().stream()
                     .flatMap(pod -> Optional.ofNullable(jobs.get(pod.pod()))
                             .filter(id -> !id.equals(COMPLETED))
-                            .flatMap(id -> api.findJob(pod, id))
+                            .flatMap(id -> locations.api().findJob(pod, id))
                             .stream())
                     .allMatch(job ->
                             job.status().equals(COMPLETED) || job.status().equals("ERROR"));
         } catch (KubernetesException e) {
             return false;
         }
+    }
+
+    private JobLocations locateJobs(Map<String, String> jobs, RebuildPods step, StepContext context) {
+        try {
+            KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
+            return new JobLocations(jobs, ManagementApiJobs.of(side, datacenter), side.listPods(datacenter));
+        } catch (KubernetesException e) {
+            // Another instance may have started later jobs, on pods with other addresses.
+            return Optional.ofNullable(lastLocations.get(context.cluster().name()))
+                    .filter(last -> last.jobs().equals(jobs))
+                    .orElseThrow(() -> e);
+        }
+    }
+
+    private static boolean hasOpenJob(Map<String, String> jobs) {
+        return !jobs.values().stream().allMatch(COMPLETED::equals);
     }
 
     private static Outcome rebuildNextRack(
