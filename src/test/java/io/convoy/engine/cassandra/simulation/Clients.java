@@ -22,13 +22,13 @@ final class Clients {
 
     /** The clients that move together. While they are stopped, their datacenter is the one that they last used. */
     static final class Application {
-        final String origin;
+
         String datacenter;
         boolean isRunning = true;
         Instant movedAt = VirtualTime.START;
 
         Application(String datacenter) {
-            this.origin = datacenter;
+
             this.datacenter = datacenter;
         }
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -42,7 +43,7 @@ final class DataInvariants {
     private final Map<Application, Map<SampleRow, Cell>> readable = new HashMap<>();
     private final Map<String, Map<SampleRow, Cell>> dueByNewDatacenter = new HashMap<>();
     private final Set<Cell> destroyedDeletions = new HashSet<>();
-    private final Set<Cell> deletionsDueAtWithdrawal = new HashSet<>();
+    private final Map<Cell, Set<String>> datacentersAtDeletion = new HashMap<>();
     private int checkedPlacement = -1;
 
     /** Creates the invariants. The predicate tells for which keyspaces the plan warns that deleted rows can come back. */
@@ -60,6 +61,9 @@ final class DataInvariants {
             return;
         }
         (haveReplicasMoved ? rows.listAll() : rows.changed.stream().filter(rows::exists)).forEach(row -> {
+            if (row.acknowledged.kind() == Cell.Kind.TOMBSTONE) {
+                datacentersAtDeletion.computeIfAbsent(row.acknowledged, deletion -> listDatacenters(row));
+            }
             recordDestroyedDeletion(row);
             cluster.clients.listApplications().forEach(application -> checkReadable(row, application));
             checkLastCopy(row);
@@ -101,18 +105,23 @@ final class DataInvariants {
 
     /**
      * A replica can get a value as a hint, while the hint of its later deletion is past the window or lost in a crash.
-     * A move cannot prevent that where the clients already are. It must bring the deletion before it withdraws the old replicas.
+     * That happens without a move too. It is excused only on the clients' own replicas, and only if the move has neither moved the
+     * clients nor withdrawn a datacenter's replicas since the deletion.
      */
     private boolean isOvertakenUnderClients(SampleRow row, Cell deletion, Application application) {
-        if (!cluster.hints.overtakenDeletions.contains(deletion)
-                || deletion.isOlderThan(VirtualTime.since(application.movedAt))) {
-            return false;
-        }
-        if (ring.listReplicas(row, application.origin).isEmpty()) {
-            return !deletionsDueAtWithdrawal.contains(deletion);
-        }
-        deletionsDueAtWithdrawal.add(deletion);
-        return true;
+        Set<String> datacenters = datacentersAtDeletion.get(deletion);
+        return datacenters != null
+                && listDatacenters(row).containsAll(datacenters)
+                && !deletion.isOlderThan(VirtualTime.since(application.movedAt))
+                && ring.listReplicas(row, application.datacenter).stream()
+                        .anyMatch(replica -> cluster.hints.staleDeliveries.contains(
+                                new Hints.StaleDelivery(replica, row.readOn(replica), deletion)));
+    }
+
+    private Set<String> listDatacenters(SampleRow row) {
+        return ring.listReplicas(row.table.keyspace(), row.token).stream()
+                .map(replica -> replica.datacenter)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether a quorum read can contradict a version. Hints from the given time on count as delivered. */

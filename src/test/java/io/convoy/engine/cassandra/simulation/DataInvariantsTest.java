@@ -101,6 +101,55 @@ class DataInvariantsTest {
 
     @Test
     void aDeletionPastTheHintWindowMustArriveBeforeTheWithdrawal() {
+        deletePastHintWindow();
+        deliverHints();
+
+        assertThatThrownBy(this::withdrawOldReplicas).hasMessageStartingWith("integrity/resurrected");
+    }
+
+    @Test
+    void aHintAfterTheWithdrawalMustNotBringBackWhatTheOldReplicasHadDeleted() {
+        deletePastHintWindow();
+        withdrawOldReplicas();
+
+        assertThatThrownBy(this::deliverHints).hasMessageStartingWith("integrity/resurrected");
+    }
+
+    @Test
+    void aCrashAndAHintBringADeletedRowBackWithoutAnyMove() {
+        ring.replicate("shop", TestClusters.perDatacenter("old1", 3));
+        row.cells.clear();
+        List<Server> nodes = ring.listMembers("old1");
+        cluster.stop(nodes.get(2));
+        write(Cell.Kind.VALUE, "old1");
+        cluster.clients.write(row, Cell.Kind.TOMBSTONE, nodes.get(1), false);
+        invariants.check();
+        cluster.rows.loseUnsyncedWrites(nodes.get(1));
+        cluster.hints.loseUnflushed(nodes.get(1));
+        invariants.check();
+        cluster.resume(nodes.get(2));
+
+        deliverHints();
+
+        assertThat(nodes)
+                .extracting(node -> row.readOn(node).kind())
+                .containsExactly(Cell.Kind.TOMBSTONE, Cell.Kind.ABSENT, Cell.Kind.VALUE);
+    }
+
+    @Test
+    void aStaleHintInAnotherDatacenterExcusesNothing() {
+        ring.partitionedSince = VirtualTime.now();
+        write(Cell.Kind.VALUE, "old1");
+        Cell value = row.acknowledged;
+        VirtualTime.spend(Duration.ofHours(4));
+        write(Cell.Kind.TOMBSTONE, "old1");
+        deliverHints();
+        row.cells.clear();
+
+        assertThatThrownBy(() -> copyToAll(value)).hasMessageStartingWith("integrity/resurrected");
+    }
+
+    private void deletePastHintWindow() {
         copyTo(3);
         moveClients();
         write(Cell.Kind.TOMBSTONE, "new1");
@@ -108,13 +157,14 @@ class DataInvariantsTest {
         write(Cell.Kind.VALUE, "old1");
         VirtualTime.spend(Duration.ofHours(4));
         write(Cell.Kind.TOMBSTONE, "old1");
+    }
+
+    private void deliverHints() {
         ring.partitionedSince = Instant.MAX;
         cluster.hints.scheduleDelivery();
         Instant deliveredAt = VirtualTime.now().plusSeconds(10);
         VirtualTime.advanceTo(() -> deliveredAt);
         invariants.check();
-
-        assertThatThrownBy(this::withdrawOldReplicas).hasMessageStartingWith("integrity/resurrected");
     }
 
     private void deleteBeforePowerFailureOf(List<Server> victims) {

@@ -24,8 +24,10 @@ final class Hints {
 
     record Hint(Server holder, UUID target, SampleRow row, Cell cell, Instant createdAt) {}
 
-    /** The deletions that a replica still lacked when a hint brought it the deleted value. */
-    final Set<Cell> overtakenDeletions = new HashSet<>();
+    /** A hint has brought a deleted value to a replica, for which no hint has the deletion. */
+    record StaleDelivery(Server replica, Cell value, Cell deletion) {}
+
+    final Set<StaleDelivery> staleDeliveries = new HashSet<>();
 
     private final List<Hint> pending = new ArrayList<>();
     private final ServerRing ring;
@@ -71,8 +73,11 @@ final class Hints {
                 rows.apply(hint.row(), target.get(), hint.cell());
                 if (hint.row().acknowledged.kind() == Cell.Kind.TOMBSTONE
                         && hint.cell().isValue()
-                        && hint.row().readOn(target.get()).equals(hint.cell())) {
-                    overtakenDeletions.add(hint.row().acknowledged);
+                        && hint.row().readOn(target.get()).equals(hint.cell())
+                        && listCarrying(hint.row(), hint.row().acknowledged, target.get())
+                                .findAny()
+                                .isEmpty()) {
+                    staleDeliveries.add(new StaleDelivery(target.get(), hint.cell(), hint.row().acknowledged));
                 }
             }
             hint.holder().count("type=HintsService,name=HintsSucceeded");
