@@ -221,6 +221,12 @@ public final class UnprovenRanges {
         return new OpenLosses(flow, replicas, open);
     }
 
+    /** Returns whether a quorum of the destination may have lost its unsynced commit logs while the record was kept. */
+    public boolean hasQuorumOutage(WriteFlow flow, int replicas) {
+        return findLossesAfter(Instant.EPOCH, flow, Set.of(replicas)).losses().stream()
+                .anyMatch(loss -> loss.cause() == Cause.JOINT_OUTAGE || loss.cause() == Cause.UNWATCHED_OUTAGE);
+    }
+
     /** Returns the events since the start of the deletion guard's long comparison that do not call for yet another one. */
     public OpenLosses findExcused(WriteFlow flow, String keyspace, Set<Integer> replicas) {
         return findLossesAfter(excusedAt.getOrDefault(keyOf(flow, keyspace), Instant.MAX), flow, replicas)

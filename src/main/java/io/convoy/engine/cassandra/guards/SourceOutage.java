@@ -1,23 +1,17 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
-import io.convoy.engine.cassandra.baseline.OpenLosses;
-import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.run.StepContext;
-import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Tells whether a rollback must guard a new datacenter that no client has used. Old nodes that fail together lose their
  * unsynced commit logs, so the new replicas may have the last copies of those writes.
  */
 record SourceOutage(GuardClusterAccess clusterAccess, GuardClusterAccess.ReplicaLayout layout, StepContext context) {
-    private static final Set<PossibleLoss.Cause> OUTAGES =
-            Set.of(PossibleLoss.Cause.JOINT_OUTAGE, PossibleLoss.Cause.UNWATCHED_OUTAGE);
 
     boolean affects(ReplicaRemoval removal) {
         if (Keyspace.isSystem(removal.keyspace())
@@ -29,10 +23,7 @@ record SourceOutage(GuardClusterAccess clusterAccess, GuardClusterAccess.Replica
         HintLossSnapshot reading = clusterAccess.readHintLossSnapshot(
                 context.cluster(), sources.stream().map(Peer::address).toList(), context.now());
         int replicas = layout.countReplicas(removal.keyspace(), removal.remainingDatacenter());
-        OpenLosses outages = UnprovenRanges.observe(context.notes(), reading, layout.ring())
-                .findLossesAfter(Instant.EPOCH, removal.flow(), Set.of(replicas))
-                .filter(loss -> OUTAGES.contains(loss.cause()));
-        return !outages.isEmpty()
+        return UnprovenRanges.observe(context.notes(), reading, layout.ring()).hasQuorumOutage(removal.flow(), replicas)
                 || isQuorumDown(
                         sources.stream()
                                 .filter(node -> !reading.hasNode(node.hostId()))

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param causes for each keyspace, the table that caused each of its resets
  * @param rows the changes for the run's report: time, table, change and consequence
  * @param gapSince present from the start of a gap in the schema freeze until the tables have been read after it
- * @param suspectTables the tables that may have got deleted rows back, and whose keyspaces must not be reset
+ * @param suspectTables the tables that may have got deleted rows back, until a reset has deleted those
  */
 record TableChangeLog(
         Instant begunAt,
@@ -49,7 +49,7 @@ record TableChangeLog(
     private static final int MAX_ROWS = 200;
     private static final int MAX_LISTED_TABLES = 10;
     private static final String NO_RESET =
-            "the operator must truncate it again or waive it, because clients may use the new nodes";
+            "the operator must truncate it again or waive it, because the new nodes may have clients or the last copies of writes";
 
     /**
      * The deletion of one keyspace's copy.
@@ -93,9 +93,10 @@ record TableChangeLog(
             OptionalInt deletable = exemption.isEmpty() ? newReplicas.apply(change.keyspace()) : OptionalInt.empty();
             if (exemption.isPresent()) {
                 suspects.remove(change.table());
-            } else if (deletable.isEmpty()) {
-                suspects.add(change.table());
             } else {
+                suspects.add(change.table());
+            }
+            if (deletable.isPresent()) {
                 Reset running = nextResets.get(change.keyspace());
                 int replicas = running == null ? deletable.getAsInt() : running.replicas();
                 nextResets.put(change.keyspace(), new Reset(change, replicas, false));
@@ -131,8 +132,11 @@ record TableChangeLog(
         return suspectTables.orElse(List.of());
     }
 
-    boolean hasPendingDeletion() {
-        return resets.values().stream().anyMatch(reset -> !reset.isCleared());
+    List<String> listPendingDeletions() {
+        return resets.values().stream()
+                .filter(reset -> !reset.isCleared())
+                .map(reset -> reset.cause().keyspace())
+                .toList();
     }
 
     /** Skips the deletion of each reset. It may have begun, so the keyspace still gets its replicas back and is copied again. */
@@ -232,6 +236,11 @@ record TableChangeLog(
                 keyspace, (name, reset) -> reset.isCleared() ? null : new Reset(reset.cause(), reset.replicas(), true));
         Map<String, Instant> stillComplete = new HashMap<>(completeSince);
         stillComplete.remove(keyspace);
-        return new TableChangeLog(begunAt, checkedAt, stillComplete, nextResets, causes, rows, gapSince, suspectTables);
+        List<String> suspects = new ArrayList<>(listSuspectTables());
+        if (listPendingDeletions().contains(keyspace)) {
+            suspects.removeIf(table -> table.startsWith(keyspace + "."));
+        }
+        return new TableChangeLog(
+                begunAt, checkedAt, stillComplete, nextResets, causes, rows, gapSince, Optional.of(suspects));
     }
 }

@@ -37,8 +37,9 @@ import java.util.stream.Stream;
  *
  * <p>A truncation is the harmful case: files that were already being streamed arrive afterwards, so the new nodes have
  * rows that the old ones have deleted. Copying again does not remove them, so {@link KeyspaceReset} first deletes the
- * copy. Once a client gate may have opened, the new nodes serve reads and may hold the only copy of a write. Nothing is
- * deleted then: the copy runs to its end, and the step waits until the operator has dealt with the table.
+ * copy. Once a client gate may have opened, the new nodes serve reads and may hold the only copy of a write. They may also
+ * hold it after old nodes have failed together. Nothing is deleted then: the copy runs to its end, and the step waits
+ * until the operator has dealt with the table.
  *
  * <p>An instance serves one poll; its state is in the run's notes.
  */
@@ -53,6 +54,7 @@ final class TableChangeRecovery {
     private final CassandraConnections connections;
     private final WithdrawnReplicas withdrawnReplicas;
     private final GateHistory gates;
+    private final KeyspaceResetCheck resetCheck;
     private final ClusterConnections clusterConnections;
     private final RebuildClusterCache cache;
     private final RebuildDatacenter step;
@@ -66,6 +68,7 @@ final class TableChangeRecovery {
             WithdrawnReplicas withdrawnReplicas,
             GateHistory gates) {
         this.gates = gates;
+        this.resetCheck = new KeyspaceResetCheck(gates, step, context);
         this.withdrawnReplicas = withdrawnReplicas;
         this.connections = connections;
         this.clusterConnections = connections.forCluster(context.cluster());
@@ -92,10 +95,12 @@ final class TableChangeRecovery {
                     Outcome.waiting("Recorded the tables' ids and truncations before the copy", Duration.ofMillis(50)));
         }
         TableChangeLog log = storedLog.get();
-        if (log.hasPendingDeletion() && gates.mayHaveOpened(context)) {
+        if (log.listPendingDeletions().stream().anyMatch(this::mustKeepCopy)) {
             saveLog(log, log.withoutDeletions(context.now()));
             return Optional.of(Outcome.waiting(
-                    "The reset is cancelled, because clients may use " + step.datacenter(), POLL_INTERVAL));
+                    "The reset is cancelled, because " + step.datacenter()
+                            + " may have clients or the last copies of writes",
+                    POLL_INTERVAL));
         }
         if (log.gapSince().isPresent()) {
             TableStates current = readStates();
@@ -184,7 +189,8 @@ final class TableChangeRecovery {
         return StepObjections.raise(
                         CassandraCode.ROWS_MAY_HAVE_RETURNED,
                         context,
-                        problem + ". Convoy deletes nothing there, because clients may use them",
+                        problem
+                                + ". Convoy deletes nothing there, because they may have clients or the last copies of writes",
                         tables.stream()
                                 .map(
                                         table -> StepObjection.waivable(
@@ -223,8 +229,7 @@ final class TableChangeRecovery {
         TableChangeLog checkedLog = log.withChanges(
                 earlier.listChanges(current),
                 context.now(),
-                keyspace ->
-                        gates.mayHaveOpened(context) ? OptionalInt.empty() : OptionalInt.of(readNewReplicas(keyspace)),
+                keyspace -> mustKeepCopy(keyspace) ? OptionalInt.empty() : OptionalInt.of(readNewReplicas(keyspace)),
                 table -> StepObjections.isWaived(context, "table:" + table));
         TableStates merged = earlier.mergedWith(current);
         if (!merged.equals(earlier)) {
@@ -232,6 +237,13 @@ final class TableChangeRecovery {
         }
         saveLog(log, checkedLog);
         return checkedLog;
+    }
+
+    private boolean mustKeepCopy(String keyspace) {
+        return gates.mayHaveOpened(context)
+                || SchemaReader.readReplication(clusterConnections.connectToAnyNode(), keyspace)
+                        .filter(resetCheck::mayHoldLastCopies)
+                        .isPresent();
     }
 
     private TableStates loadStates() {
@@ -255,8 +267,11 @@ final class TableChangeRecovery {
                 SchemaReader.readReplication(clusterConnections.connectToAnyNode(), keyspace);
         Optional<String> wait = reset.isCleared() || replication.isEmpty()
                 ? action.restoreReplicas(keyspace, reset.replicas())
-                : new KeyspaceResetCheck(gates, step, context)
-                        .runIfOnlyCopy(keyspace, replication.get(), proof -> action.withdrawAndClear(keyspace, proof));
+                : resetCheck.runIfOnlyCopy(
+                        keyspace,
+                        replication.get(),
+                        resetCheck.observeSources(replication.get(), clusterConnections, connections.executor()),
+                        proof -> action.withdrawAndClear(keyspace, proof));
         if (wait.isEmpty() && reset.isCleared()) {
             withdrawnReplicas.release(context.cluster().name(), keyspace);
         }

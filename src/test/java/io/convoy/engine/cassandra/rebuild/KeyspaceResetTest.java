@@ -71,8 +71,8 @@ class KeyspaceResetTest {
 
     private void withdraw(Replication replication, boolean hasGateOpened) {
         new KeyspaceResetCheck(context -> hasGateOpened, step, run.nextContext())
-                .runIfOnlyCopy(
-                        "shop", replication, proof -> createReset(replication).withdrawAndClear("shop", proof));
+                .runIfOnlyCopy("shop", replication, List.of(), proof -> createReset(replication)
+                        .withdrawAndClear("shop", proof));
     }
 
     private KeyspaceReset createReset(Replication replication) {

@@ -125,6 +125,18 @@ class TableChangesTest {
         assertThat(log.listSuspectTables()).containsExactly(TRUNCATION.table());
     }
 
+    @Test
+    void everyTruncatedTableStaysSuspectUntilItsCopyIsDeleted() {
+        TableChangeLog log = addChange(
+                addChange(TableChangeLog.startAt(START), TRUNCATION, 3),
+                new TableChange("shop.carts", ChangeKind.TRUNCATED),
+                3);
+
+        assertThat(log.withoutDeletions(START).withNextStage("shop").listSuspectTables())
+                .containsExactly("shop.carts", "shop.orders");
+        assertThat(log.withNextStage("shop").listSuspectTables()).isEmpty();
+    }
+
     private static TableChangeLog checkedAfter(TableChangeLog log, long seconds) {
         return log.withChanges(List.of(), START.plusSeconds(seconds), keyspace -> OptionalInt.of(3), table -> false);
     }
