@@ -44,14 +44,17 @@ public record ClientCutover(VerifyDatacenter comparison, boolean isRollback) {
     }
 
     OpenLosses findDueLosses(UnprovenRanges unproven, GuardClusterAccess.ReplicaLayout layout) {
+        return findLosses(unproven, layout).selectDueForClients(unproven.isSmallCluster());
+    }
+
+    OpenLosses findLosses(UnprovenRanges unproven, GuardClusterAccess.ReplicaLayout layout) {
         List<String> keyspaces = comparison().keyspaces();
         Set<Integer> replicas = keyspaces.stream()
                 .filter(layout.keyspaces()::containsKey)
                 .map(keyspace -> layout.countReplicas(keyspace, destination()))
                 .collect(Collectors.toSet());
         return unproven.findLosses(
-                        new WriteFlow(origin(), destination()), keyspaces, replicas, UnprovenRanges.Purpose.CLIENTS)
-                .selectDueForClients(unproven.isSmallCluster());
+                new WriteFlow(origin(), destination()), keyspaces, replicas, UnprovenRanges.Purpose.CLIENTS);
     }
 
     /**

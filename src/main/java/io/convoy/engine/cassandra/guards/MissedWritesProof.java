@@ -38,6 +38,8 @@ import java.util.stream.Stream;
 @Singleton
 final class MissedWritesProof implements ClientGateProof {
 
+    static final String NAME = "missed-writes";
+
     private static final NoteKey<Watch> WATCH_KEY = new NoteKey<>("gate-hints", Watch.class);
 
     /** The time after which a hint that is neither delivered nor listed as pending counts as lost. */
@@ -78,7 +80,7 @@ final class MissedWritesProof implements ClientGateProof {
 
     @Override
     public String name() {
-        return "missed-writes";
+        return NAME;
     }
 
     @Override

@@ -4,10 +4,12 @@ import io.convoy.engine.cassandra.baseline.DowntimeBound;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
-import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Instant;
@@ -15,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps clients from returning to old replicas that have missed their writes. A rollback may be an escape, so it waits
- * only while the new datacenter can serve its clients, and only for a short comparison.
+ * Keeps clients from returning to old replicas that have missed their writes. A rollback may be an escape, so every wait
+ * but that for a short comparison offers the waiver with which an operator accepts the missed writes.
  */
 record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, StepContext context) {
 
@@ -34,50 +36,65 @@ record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, 
                 .filter(node -> !reading.hasNode(node.hostId()))
                 .map(Peer::address)
                 .toList();
-        if (silent.size() == newNodes.size()
-                || !hasQuorumWithout(silent.size(), layout)
-                || unproven.isIdleSince(
+        // A datacenter of which no node answers may have taken writes since its last reading.
+        boolean isUnused = silent.size() < newNodes.size()
+                && unproven.isIdleSince(
                         cutover.origin(),
-                        unproven.findCopyStart(cutover.origin()).orElse(Instant.EPOCH))) {
+                        unproven.findCopyStart(cutover.origin()).orElse(Instant.EPOCH));
+        if (newNodes.isEmpty() || isUnused) {
             return Optional.empty();
         }
-        boolean canCompare = DowntimeBound.allowsFullPass(context.cluster(), unproven);
         if (!silent.isEmpty()) {
-            // A crash loses the newest hints, so the wait is of little use without the comparison after it.
-            return canCompare
-                    ? block("Nodes that do not answer may hold hints for " + cutover.destination() + ", and "
-                            + cutover.origin() + " still has a quorum. Start or replace " + String.join(", ", silent))
-                    : Optional.empty();
+            return block("Nodes that do not answer may hold hints for " + cutover.destination() + ". Start or replace "
+                    + String.join(", ", silent));
         }
         List<Peer> downNodes = clusterAccess.listDownNodes(context.cluster(), ring);
         if (downNodes.containsAll(newNodes)) {
             return block("The writes of " + cutover.origin() + " do not reach " + cutover.destination()
                     + ". Restore the network between them");
         }
-        OpenLosses due = cutover.findDueLosses(unproven, layout);
-        return due.isEmpty() || !canCompare ? Optional.empty() : compare(due, downNodes);
+        OpenLosses due = cutover.findLosses(unproven, layout).selectDueForReturningClients(unproven.isSmallCluster());
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isShort = DowntimeBound.allowsFullPass(context.cluster(), unproven);
+        boolean isFull = !due.selectDueForClients(unproven.isSmallCluster()).equals(due);
+        return compare(due, isFull, downNodes)
+                .map(outcome ->
+                        !isShort && outcome instanceof Outcome.Waiting waiting ? offerWaiver(waiting) : outcome);
     }
 
-    /** Assumes that the silent nodes share a range, so that clients without a quorum are never held. */
-    private boolean hasQuorumWithout(int silentNodes, GuardClusterAccess.ReplicaLayout layout) {
-        return layout.keyspaces().keySet().stream()
-                .filter(keyspace -> !Keyspace.isSystem(keyspace))
-                .mapToInt(keyspace -> layout.countReplicas(keyspace, cutover.origin()))
-                .allMatch(replicas -> replicas == 0 || replicas > 2 * silentNodes);
-    }
-
-    private Optional<Outcome> compare(OpenLosses due, List<Peer> downNodes) {
+    private Optional<Outcome> compare(OpenLosses due, boolean isFull, List<Peer> downNodes) {
         String reason = due.describe() + " since the last comparison";
         List<String> missing = downNodes.stream()
                 .filter(node -> node.datacenter().equals(cutover.destination()))
                 .map(Peer::address)
                 .toList();
         return missing.isEmpty()
-                ? cutover.compare(cutover.comparison().keyspaces(), false, reason, clusterAccess, context)
+                ? cutover.compare(cutover.comparison().keyspaces(), isFull, reason, clusterAccess, context)
                 : block(reason + ", and another needs every replica. Start or replace " + String.join(", ", missing));
     }
 
-    private static Optional<Outcome> block(String reason) {
-        return Optional.of(new Outcome.Blocked(RunCode.NODES_DOWN, reason, ClientCutover.POLL_INTERVAL));
+    /** The outcome stays a wait, which keeps the comparison's progress and its waits for permits visible. */
+    private Outcome offerWaiver(Outcome.Waiting comparing) {
+        String offer = "The comparison may take long. If the clients cannot wait, run 'convoy waive "
+                + context.cluster().name() + " proof:" + MissedWritesProof.NAME + " --reason REASON'. "
+                + describeRisk();
+        return comparing
+                .withProgress(
+                        comparing.progress().withDetail(comparing.progress().detail() + ". " + offer))
+                .addCondition(CassandraCode.RETURN_DELAYED.toCondition(offer));
+    }
+
+    private Optional<Outcome> block(String reason) {
+        StepObjection missedWrites = StepObjection.waivable(
+                "proof", MissedWritesProof.NAME, "Waive this if the clients cannot wait. " + describeRisk() + ".");
+        return StepObjections.raise(
+                RunCode.NODES_DOWN, context, reason, List.of(missedWrites), ClientCutover.POLL_INTERVAL);
+    }
+
+    private String describeRisk() {
+        return "They can then miss writes and deletions that they made in " + cutover.origin()
+                + ", until the rollback has compared their keyspaces";
     }
 }

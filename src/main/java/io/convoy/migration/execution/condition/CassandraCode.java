@@ -135,6 +135,12 @@ public enum CassandraCode implements ConditionCode {
             "Check the differing rows",
             "Keep both datacenters running, and move no clients. Repair the named tables, then use `convoy retry` if the run has stopped."),
 
+    RETURN_DELAYED(
+            Effect.WARN,
+            Concern.DATA,
+            "Decide whether the clients can wait",
+            "Let the comparison end, and the gate opens by itself. Or waive `proof:missed-writes`, and the returning clients can miss writes."),
+
     ROWS_MAY_HAVE_RETURNED(
             Effect.NEED_PERSON,
             Concern.DATA,

@@ -300,6 +300,21 @@ class ClientGateProofsTest {
         assertThat(listObjections()).containsExactly("proof:availability");
     }
 
+    @Test
+    void clientsLeaveADeadDatacenterAsSoonAsTheMissedWritesAreAccepted() {
+        assertThat(poll()).isEmpty();
+        position = new Position(position.plan(), position.step(), Direction.BACK);
+        ring.write("shop", newNode);
+        ring.listNodes(target).forEach(node -> node.isUp = false);
+
+        assertThat(listObjections()).containsExactly("proof:missed-writes");
+        assertThat(poll()).asString().contains("convoy waive orders proof:missed-writes");
+
+        Waiver.save(
+                notes, new Waiver(StepObjections.listIn(poll().orElseThrow()).get(0), "urgent", "ann", now));
+        assertThat(poll()).isEmpty();
+    }
+
     private static ChangePlan buildPlan(Topology topology) {
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
                 .buildPlan("fleet", TestClusters.orders(), Optional.of(topology));
