@@ -253,12 +253,26 @@ public record LeaderTrials(
             }
         });
         if (!reordered.isEmpty()) {
-            saveDecision.accept(decision.withObserved(reordered));
+            saveDecision.accept(decision.withObserved(excludeChangedFactors(reordered, decision)));
             targets.putAll(reordered);
         }
         if (!targets.isEmpty()) {
             cluster.reassignPartitions(new Assignment(targets));
         }
+    }
+
+    /** Leaves out the partitions whose owners have changed the replication factor, which the next planning pass must still notice. */
+    private Map<PartitionId, List<BrokerId>> excludeChangedFactors(
+            Map<PartitionId, List<BrokerId>> replicas, AssignmentDecision decision) {
+        Set<BrokerId> downBrokers = Stream.concat(step.source().stream(), step.destination().stream())
+                .filter(id -> view.findBroker(id).isEmpty())
+                .map(BrokerId::new)
+                .collect(Collectors.toSet());
+        Map<PartitionId, List<BrokerId>> unchanged = new HashMap<>(replicas);
+        listOnBothSides()
+                .filter(partition -> decision.hasChangedReplicationFactor(partition, downBrokers))
+                .forEach(partition -> unchanged.remove(partition.id()));
+        return unchanged;
     }
 
     /** Returns whether the partition still has all original replicas, and enough of them are in sync to accept writes. */
