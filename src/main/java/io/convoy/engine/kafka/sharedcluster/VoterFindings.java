@@ -30,7 +30,10 @@ final class VoterFindings {
                     SUBJECT,
                     "Controllers that vote are down or lag: "
                             + voterChange.quorum().lagging().stream().sorted().toList() + ".",
-                    "Start them again, or remove them from the quorum, before votes move."));
+                    voterChange.quorum().isStatic()
+                            ? "Start them again. A static quorum cannot remove a voter, so replace a lost one under the same"
+                                    + " node.id and address, and only while all other voters are up to date."
+                            : "Start them again, or remove them from the quorum, before votes move."));
         }
         if (!voterChange.oldDedicatedControllers().isEmpty()
                 && voterChange.newDedicatedControllers().isEmpty()) {

@@ -98,10 +98,27 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
                     });
             convoy.submit(
                     () -> convoy.get(RunOverrides.class).waiveObjections(convoy.id(), names, "checked", OPERATOR));
+        } else if (message.contains("replace a lost one under the same node.id")) {
+            return restoreVoterId();
         } else {
             return resetThrottles(new ResetRequest(message));
         }
         return true;
+    }
+
+    /** Replaces a voter's successor that has another id, if the cluster can spare its replicas. */
+    private boolean restoreVoterId() {
+        for (int id : kafka.quorum.voters.keySet()) {
+            Machine successor = kafka.brokers.get(id + REPLACEMENT_ID_OFFSET);
+            if (successor != null
+                    && kafka.listPartitionsOn(successor.id)
+                            .noneMatch(partition -> partition.inSync.equals(Set.of(successor.id)))) {
+                kafka.deleteMachine(successor);
+                startSuccessor(successor, id);
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean resetThrottles(ResetRequest request) {
@@ -154,12 +171,15 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
             VirtualTime.after(TIME_TO_REPLACE, () -> replace(dead, keepsId));
             return;
         }
-        Machine successor = new Machine(
-                keepsId ? dead.id : dead.id + REPLACEMENT_ID_OFFSET, dead.address, dead.isNew, dead.settings);
+        startSuccessor(dead, keepsId ? dead.id : dead.id + REPLACEMENT_ID_OFFSET);
+    }
+
+    private void startSuccessor(Machine dead, int id) {
+        Machine successor = new Machine(id, dead.address, dead.isNew, dead.settings);
         Stream.of("node.id", "broker.id").forEach(key -> successor.settings.replace(key, String.valueOf(successor.id)));
         record("replaces " + dead + " with " + successor);
         kafka.addMachine(successor);
-        if (keepsId) {
+        if (id == dead.id) {
 
             VirtualTime.after(TIME_TO_NOTICE, () -> renewVote(successor));
         } else {
