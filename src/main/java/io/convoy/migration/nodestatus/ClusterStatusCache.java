@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
@@ -42,7 +44,12 @@ class ClusterStatusCache {
     private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
     private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(10);
 
-    private record Request(List<ClusterName> clusters, CompletableFuture<List<ClusterStatus>> answer) {}
+    private record Request(
+            List<ClusterName> clusters, boolean omitsStale, CompletableFuture<List<ClusterStatus>> answer) {
+        Request narrow(Predicate<ClusterName> isFresh) {
+            return omitsStale ? new Request(clusters.stream().filter(isFresh).toList(), false, answer) : this;
+        }
+    }
 
     private final ClusterStatusEvaluator evaluator;
     private final StatusChangeReader changes;
@@ -73,7 +80,15 @@ class ClusterStatusCache {
 
     /** Returns the clusters' stored statuses in their order. What depends on the future must not block. */
     CompletableFuture<List<ClusterStatus>> read(List<ClusterName> clusters) {
-        Request request = new Request(clusters, new CompletableFuture<>());
+        return submit(new Request(clusters, false, new CompletableFuture<>()));
+    }
+
+    /** Like {@link #read}, but leaves out stale statuses. Evaluating one before its probe would change its version twice. */
+    CompletableFuture<List<ClusterStatus>> readFresh(List<ClusterName> clusters) {
+        return submit(new Request(clusters, true, new CompletableFuture<>()));
+    }
+
+    private CompletableFuture<List<ClusterStatus>> submit(Request request) {
         requests.add(request);
         if (isStopping) {
             request.answer().cancel(false);
@@ -144,11 +159,18 @@ class ClusterStatusCache {
             batch.forEach(
                     request -> request.clusters().forEach(name -> requested.computeIfAbsent(name, this::touchEntry)));
             Map<ClusterName, ClusterStatus> statuses = findUnchanged(requested);
-            answer(batch, statuses);
-            if (statuses.size() < requested.size()) {
-                requested.keySet().removeAll(statuses.keySet());
-                reload(requested.keySet()).forEach(status -> statuses.put(status.cluster(), status));
-                answer(batch, statuses);
+            List<Request> narrowed = batch.stream()
+                    .map(request -> request.narrow(name -> evaluator.isFresh(
+                            Objects.requireNonNull(requested.get(name)).storedAsOf())))
+                    .toList();
+            answer(narrowed, statuses);
+            Set<ClusterName> outdated = narrowed.stream()
+                    .flatMap(request -> request.clusters().stream())
+                    .filter(name -> !statuses.containsKey(name))
+                    .collect(Collectors.toSet());
+            if (!outdated.isEmpty()) {
+                reload(outdated).forEach(status -> statuses.put(status.cluster(), status));
+                answer(narrowed, statuses);
             }
         } catch (RuntimeException | Error e) {
             // The thread must outlive any failure, because every later poll would hang.
@@ -196,7 +218,7 @@ class ClusterStatusCache {
         }
         hasListeners.set(true);
         long startedAt = System.nanoTime();
-        Request request = new Request(awaited, new CompletableFuture<>());
+        Request request = new Request(awaited, false, new CompletableFuture<>());
         serve(List.of(request));
         var unused = request.answer().whenComplete((statuses, failure) -> awaited.stream()
                 .map(this::touchEntry)

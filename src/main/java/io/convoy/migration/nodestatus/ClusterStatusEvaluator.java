@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -145,8 +146,11 @@ class ClusterStatusEvaluator {
     }
 
     boolean isFresh(ClusterStatus status) {
-        return status.asOf()
-                .filter(probedAt -> !probedAt.plus(status.timeToLive()).isBefore(now()))
+        return isFresh(status.asOf());
+    }
+
+    boolean isFresh(Optional<Instant> asOf) {
+        return asOf.filter(probedAt -> !probedAt.plus(config.timeToLive()).isBefore(now()))
                 .isPresent();
     }
 

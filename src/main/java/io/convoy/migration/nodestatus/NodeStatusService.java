@@ -7,11 +7,13 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 
 /** Provides the status of a cluster's nodes, either immediately or as soon as it changes. */
 @ApplicationScoped
@@ -41,10 +43,13 @@ public class NodeStatusService {
     /** Returns the current statuses of several clusters, in their order. The probes of all stale ones are awaited together. */
     public List<ClusterStatus> readCurrent(List<Cluster> clusters) {
         List<ClusterName> names = clusters.stream().map(Cluster::name).toList();
-        List<ClusterStatus> stored = await(cache.read(names));
-        List<Cluster> stale = IntStream.range(0, clusters.size())
-                .filter(index -> !isFresh(stored.get(index)))
-                .mapToObj(clusters::get)
+        List<ClusterStatus> stored = await(cache.readFresh(names));
+        Set<ClusterName> fresh = stored.stream()
+                .filter(this::isFresh)
+                .map(ClusterStatus::cluster)
+                .collect(Collectors.toSet());
+        List<Cluster> stale = clusters.stream()
+                .filter(cluster -> !fresh.contains(cluster.name()))
                 .toList();
         return stale.isEmpty()
                 ? stored
@@ -53,9 +58,9 @@ public class NodeStatusService {
 
     /** Like {@link #readCurrent}, but blocks no thread. What depends on the future must not block either. */
     public CompletableFuture<ClusterStatus> readCurrentAsync(Cluster cluster) {
-        return readStored(cluster.name())
-                .thenCompose(status -> isFresh(status)
-                        ? CompletableFuture.completedFuture(status)
+        return readIfFresh(cluster.name())
+                .thenCompose(status -> status.isPresent()
+                        ? CompletableFuture.completedFuture(status.get())
                         : limitWait(probeRunner.probeNow(cluster)).thenCompose(probed -> readStored(cluster.name())));
     }
 
@@ -69,11 +74,17 @@ public class NodeStatusService {
     }
 
     /** Returns the status with every freeze that was committed before this call. It starts no probe. */
-    public CompletableFuture<ClusterStatus> readStored(ClusterName cluster) {
+    private CompletableFuture<ClusterStatus> readStored(ClusterName cluster) {
         return cache.read(List.of(cluster)).thenApply(statuses -> statuses.get(0));
     }
 
-    public boolean isFresh(ClusterStatus status) {
+    /** Like {@link #readStored}, but empty if the status needs a probe. */
+    public CompletableFuture<Optional<ClusterStatus>> readIfFresh(ClusterName cluster) {
+        return cache.readFresh(List.of(cluster))
+                .thenApply(statuses -> statuses.stream().filter(this::isFresh).findFirst());
+    }
+
+    private boolean isFresh(ClusterStatus status) {
         return evaluator.isFresh(status);
     }
 

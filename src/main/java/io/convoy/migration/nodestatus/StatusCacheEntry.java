@@ -2,6 +2,7 @@ package io.convoy.migration.nodestatus;
 
 import io.convoy.migration.schema.permits.SchemaPermission;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -82,6 +83,11 @@ final class StatusCacheEntry {
         CachedStatus newest = previous == null || previous.isReplacedBy(candidate) ? candidate : previous;
         cached = newest;
         return newest;
+    }
+
+    /** Returns the time of the last probe, according to the last header. */
+    Optional<Instant> storedAsOf() {
+        return header.asOf();
     }
 
     boolean isCheckedAt(String token) {

@@ -56,11 +56,12 @@ class PollService {
     /** Returns the current status, or empty if the cluster is unknown or the caller is not admitted. */
     CompletableFuture<Optional<Answer>> readStatus(PollAccess.Caller caller, ClusterName cluster) {
         return access.findCached(caller, cluster, statuses.accessVersion())
-                .map(admission -> statuses.readStored(cluster)
-                        .thenCompose(status -> admission.accessVersion() == statuses.accessVersion()
-                                        && statuses.isFresh(status)
-                                ? CompletableFuture.completedFuture(Optional.of(new Answer(admission.holder(), status)))
-                                : lookUpAndRead(caller, cluster)))
+                .map(admission -> statuses.readIfFresh(cluster)
+                        .thenCompose(
+                                status -> admission.accessVersion() == statuses.accessVersion() && status.isPresent()
+                                        ? CompletableFuture.completedFuture(
+                                                Optional.of(new Answer(admission.holder(), status.get())))
+                                        : lookUpAndRead(caller, cluster)))
                 .orElseGet(() -> access.isPlausible(caller) ? lookUpAndRead(caller, cluster) : noAnswer());
     }
 
