@@ -14,8 +14,12 @@ public record NetworkStatus(List<Sighting> sightings) {
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
     private static final Duration LONGEST_REBOOT = Duration.ofMinutes(15);
 
-    /** Replaces the note of 0.3.0, whose instances cannot read the newer kinds of fault. */
-    record Check(List<Sighting> sightings, Optional<Instant> passedAt) {}
+    /**
+     * Replaces the note of 0.3.0, whose instances cannot read the newer kinds of fault.
+     *
+     * @param completeSince the time since which every check has made all of its reads
+     */
+    record Check(List<Sighting> sightings, Optional<Instant> passedAt, Optional<Instant> completeSince) {}
 
     /** A fault that every check has found since the given time. */
     public record Sighting(NetworkFault fault, Instant since, boolean confirmed) {
@@ -60,12 +64,19 @@ public record NetworkStatus(List<Sighting> sightings) {
                     .orElse(now);
             current.add(new Sighting(fault, since, !now.isBefore(since.plus(fault.confirmationTime()))));
         }
-        // Every busy copy is behind, so that alone is no suspicion.
+        Instant completeSince = notes.find(CHECK).flatMap(Check::completeSince).orElse(now);
+        // Every busy copy is behind. That is a suspicion only if it may have stalled while it could not be read.
         boolean hasPassed = isComplete
                 && current.stream()
-                        .noneMatch(sighting ->
-                                sighting.confirmed || sighting.fault.progress().isEmpty());
-        notes.put(CHECK, new Check(current, Optional.of(now).filter(at -> hasPassed)));
+                        .noneMatch(sighting -> sighting.confirmed
+                                || sighting.fault.progress().isEmpty()
+                                || sighting.since.equals(completeSince));
+        notes.put(
+                CHECK,
+                new Check(
+                        current,
+                        Optional.of(now).filter(at -> hasPassed),
+                        Optional.of(completeSince).filter(at -> isComplete)));
         if (current.equals(previous)) {
             return;
         }
