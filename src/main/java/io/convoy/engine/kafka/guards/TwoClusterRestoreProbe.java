@@ -72,8 +72,10 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
                     .flatMap(List::stream)
                     .toList();
         } catch (UnreachableKafkaException e) {
-            // The destination need not exist yet, and clients must be able to leave one that has failed.
-            if (position.startedSteps(MakeTopics.class).findAny().isEmpty() || hasReachedGate(position)) {
+            // A new destination need not exist yet, and clients must be able to leave one that has failed.
+            boolean mustExist = ExistingTarget.isAt(context.cluster(), run.destination())
+                    || position.startedSteps(MakeTopics.class).findAny().isPresent();
+            if (!mustExist || hasReachedGate(position)) {
                 return List.of();
             }
             throw e;
