@@ -115,15 +115,32 @@ public final class TopicAndGroupAdmin implements LogReader {
         return cluster.readLiveBrokers();
     }
 
+    /** Counts the brokers that can take these topics' replicas. If too few are live, it adds those that are down but have replicas. */
+    public int countBrokersFor(List<TopicDefinition> topics) {
+        Set<Integer> brokers = new HashSet<>(readLiveBrokers().ids());
+        if (topics.stream().anyMatch(topic -> topic.replicationFactor() > brokers.size())) {
+            describeTopicsOfAllTenants().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .flatMap(partition -> partition.replicas().stream())
+                    .forEach(replica -> brokers.add(replica.id()));
+        }
+        return brokers.size();
+    }
+
+    private Collection<TopicDescription> describeTopicsOfAllTenants() {
+        return new ExistingTopics(admin, awaiter)
+                .describe(new TopicNameReader(admin, awaiter).listNames())
+                .values();
+    }
+
     /** Lists the topics in which a partition has no leader. It works without a controller, unlike {@link #readState}. */
     public List<String> listTopicsWithoutLeader() {
-        return new ExistingTopics(admin, awaiter)
-                .describe(new TopicNameReader(admin, awaiter).listNames()).values().stream()
-                        .filter(topic -> topic.partitions().stream()
-                                .anyMatch(partition -> partition.leader() == null
-                                        || partition.leader().isEmpty()))
-                        .map(TopicDescription::name)
-                        .toList();
+        return describeTopicsOfAllTenants().stream()
+                .filter(topic -> topic.partitions().stream()
+                        .anyMatch(partition ->
+                                partition.leader() == null || partition.leader().isEmpty()))
+                .map(TopicDescription::name)
+                .toList();
     }
 
     /** Reads the KRaft quorum; returns empty if the cluster uses ZooKeeper. */

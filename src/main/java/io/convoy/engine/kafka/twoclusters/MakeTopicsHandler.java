@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.connection.DestinationInUse;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.SettingAlignment.Extent;
 import io.convoy.inventory.model.ExistingTarget;
@@ -43,7 +44,10 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
         List<TopicDefinition> desiredTopics = TopicDiff.listDesiredTopics(
                 connections.getTopicAdminForSide(context, step.source()).listTopics(), step);
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, step.destination());
-        int brokerCount = destination.readLiveBrokers().ids().size();
+        // An empty cluster has no trace of a broker that is down.
+        int brokerCount = Math.max(
+                destination.countBrokersFor(desiredTopics),
+                MigrationNodes.of(context.cluster()).targetNodes().size());
         List<TopicDefinition> actualTopics = destination.listTopics();
         SettingAlignment.Result alignment = new SettingAlignment(step, Extent.STEP, context, destination)
                 .compare(desiredTopics, actualTopics, brokerCount);

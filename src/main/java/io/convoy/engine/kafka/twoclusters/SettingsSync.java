@@ -24,10 +24,7 @@ public final class SettingsSync {
                 step);
 
         new SettingAlignment(step, Extent.BETWEEN_STEPS, context, destination)
-                .compare(
-                        desired,
-                        destination.listTopics(),
-                        destination.readLiveBrokers().ids().size())
+                .compare(desired, destination.listTopics(), destination.countBrokersFor(desired))
                 .updateTopics();
     }
 }

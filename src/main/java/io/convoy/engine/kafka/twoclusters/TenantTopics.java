@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 
 /** Derives the topics that a move needs in an existing cluster, and asks that cluster whether it would accept them. */
-public record TenantTopics(MigrationNodes nodes, TenantAdmin destination, int brokerCount) {
+public record TenantTopics(
+        MigrationNodes nodes, TenantAdmin destination, ToIntFunction<List<TopicDefinition>> brokerCounter) {
 
     /** The rights that Convoy and MirrorMaker need on a topic, besides Create. */
     public static final List<AclOperation> RIGHTS = List.of(
@@ -58,9 +60,7 @@ public record TenantTopics(MigrationNodes nodes, TenantAdmin destination, int br
 
     public static TenantTopics of(Cluster cluster, TopicAndGroupAdmin destination) {
         return new TenantTopics(
-                MigrationNodes.of(cluster),
-                destination.withAdmin(TenantAdmin::new),
-                destination.readLiveBrokers().ids().size());
+                MigrationNodes.of(cluster), destination.withAdmin(TenantAdmin::new), destination::countBrokersFor);
     }
 
     private ExistingTarget target() {
@@ -69,10 +69,13 @@ public record TenantTopics(MigrationNodes nodes, TenantAdmin destination, int br
 
     /** Lists the step's topics with their effective settings and, if the step prepares copies, MirrorMaker's own topics. */
     public List<TopicDefinition> listDesired(List<TopicDefinition> sourceTopics, MakeTopics step) {
-        return Stream.concat(
+        List<TopicDefinition> topics = Stream.concat(
                         TopicDiff.listDesiredTopics(sourceTopics, step).stream(),
                         step.forCopies().isPresent() ? listMirrorTopics() : Stream.empty())
-                .map(this::applyTargetOptions)
+                .toList();
+        int brokerCount = brokerCounter.applyAsInt(topics);
+        return topics.stream()
+                .map(topic -> applyTargetOptions(topic, brokerCount))
                 .toList();
     }
 
@@ -88,7 +91,7 @@ public record TenantTopics(MigrationNodes nodes, TenantAdmin destination, int br
                         name.startsWith("mm2-offsets") ? offsets : compacted));
     }
 
-    private TopicDefinition applyTargetOptions(TopicDefinition topic) {
+    private TopicDefinition applyTargetOptions(TopicDefinition topic, int brokerCount) {
         int replicas = target().replicationFactor().orElse(Math.min(brokerCount, topic.replicationFactor()));
         Map<String, String> settings =
                 new TreeMap<>(topic.limitToBrokers(replicas).settings());

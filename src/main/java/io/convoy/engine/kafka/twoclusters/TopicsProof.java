@@ -77,7 +77,7 @@ public final class TopicsProof implements ClientGateProof {
                         .listTopics(),
                 step);
         List<TopicDefinition> actualTopics = destination.listTopics();
-        int brokerCount = destination.readLiveBrokers().ids().size();
+        int brokerCount = destination.countBrokersFor(desiredTopics);
         SettingAlignment.Result alignment = new SettingAlignment(step, Extent.BETWEEN_STEPS, context, destination)
                 .compare(desiredTopics, actualTopics, brokerCount);
         TopicDiff diff = alignment.diff();
