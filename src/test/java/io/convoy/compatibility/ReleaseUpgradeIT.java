@@ -45,7 +45,7 @@ class ReleaseUpgradeIT {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     /** The messages of a run whose cluster is gone. The ZooKeeper fork waits for its servers to be started. */
     private static final String ABSENCE =
-            "(?i)connection refused|no answer|timed out|kubeconfig|no contact point|Starts server|elect a leader|Start zookeeper";
+            "(?i)connection refused|no answer|timed out|kubeconfig|no contact point|Starts server|elect a leader|Start zookeeper|stays stopped";
 
     private static final String RUNS = "select r.id, r.cluster, r.state, r.step, r.reason, r.wait_until from run r"
             + " join cluster c on c.name = r.cluster where c.fleet ";
