@@ -222,7 +222,13 @@ class ScheduleApiTest {
 
         get(API + "/program/schedule")
                 .then()
-                .body("status", equalTo("NEVER_ENDS"), "end", nullValue(), "neverBecause", containsString("ABORTED"));
+                .body(
+                        "status",
+                        equalTo("NEVER_ENDS"),
+                        "end",
+                        nullValue(),
+                        "neverBecause",
+                        containsString("is aborted"));
         put("/program/baseline", Map.of()).then().statusCode(409);
     }
 
