@@ -94,7 +94,7 @@ public record CustomerCluster(
                 isOver(state) ? List.of() : isRehearsal ? tasks.listForRehearsal(question) : tasks.listAll(question),
                 isRehearsal,
                 isTentative,
-                isOver(state) || isRehearsal ? List.of() : ClientSettings.of(cluster, strategy));
+                isOver(state) || isRehearsal ? List.of() : SwitchSettings.of(cluster, strategy));
     }
 
     /** Leaves out the requests to the whole cluster. The owner of an application must wait for its own question. */

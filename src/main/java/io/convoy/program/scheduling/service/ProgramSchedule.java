@@ -3,6 +3,8 @@ package io.convoy.program.scheduling.service;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Reason;
+import io.convoy.common.base.Refusal;
+import io.convoy.inventory.model.Quoted;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -100,6 +102,12 @@ public record ProgramSchedule(
 
     public Optional<WaveDates> findWave(String name) {
         return waves.stream().filter(wave -> wave.name().equals(name)).findFirst();
+    }
+
+    public void requireWave(String name) {
+        if (findWave(name).isEmpty()) {
+            throw Refusal.notFound("There is no wave " + Quoted.of(name) + ": convoy schedule lists them");
+        }
     }
 
     public Map<ClusterName, ClusterDates> byCluster() {

@@ -59,7 +59,7 @@ public record ScheduleSnapshot(
                 && progress.unmetControl().isEmpty();
     }
 
-    public ClusterProgress progressOf(ClusterDates dates) {
+    private ClusterProgress progressOf(ClusterDates dates) {
         return situation.progressOf(roster().findMember(dates.cluster()).orElseThrow());
     }
 

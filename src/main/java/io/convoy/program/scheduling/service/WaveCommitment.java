@@ -2,7 +2,6 @@ package io.convoy.program.scheduling.service;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Refusal;
-import io.convoy.inventory.model.Quoted;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.windows.AgreedCutover;
@@ -28,9 +27,7 @@ record WaveCommitment(String wave, List<ClusterDates> clusters) {
     private static final int MAX_ROUNDS = 60;
 
     static WaveCommitment of(ProgramSchedule schedule, String wave) {
-        if (schedule.findWave(wave).isEmpty()) {
-            throw Refusal.notFound("There is no wave " + Quoted.of(wave) + ": convoy schedule lists them");
-        }
+        schedule.requireWave(wave);
         return new WaveCommitment(
                 wave,
                 schedule.clusters().stream()

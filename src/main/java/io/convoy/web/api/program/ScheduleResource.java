@@ -4,7 +4,6 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.model.Quoted;
 import io.convoy.program.assessment.Readiness;
 import io.convoy.program.rules.windows.AgreedCutover;
 import io.convoy.program.scheduling.service.BaselineService;
@@ -164,9 +163,7 @@ class ScheduleResource {
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(summary = "Count the ready, blocked and approved clusters of a wave, before its dates are committed")
     public Readiness getReadiness(@PathParam("wave") String wave) {
-        if (schedules.load().findWave(wave).isEmpty()) {
-            throw Refusal.notFound("There is no wave " + Quoted.of(wave) + ": convoy schedule lists them");
-        }
+        schedules.load().requireWave(wave);
         return schedules.loadReadiness(Optional.of(wave));
     }
 

@@ -14,11 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Lists the settings that an application needs after its switch, as far as the inventory knows them. */
-final class ClientSettings {
-    private static final int CQL_PORT = 9042;
-    private static final int KAFKA_PORT = 9092;
+final class SwitchSettings {
 
-    private ClientSettings() {}
+    private SwitchSettings() {}
 
     static List<String> of(Cluster cluster, String strategy) {
         List<String> lines = new ArrayList<>();
@@ -31,7 +29,7 @@ final class ClientSettings {
                     cluster.kind() == ClusterKind.CASSANDRA
                             ? List.of(
                                     "local-datacenter=" + site.datacenter().name(),
-                                    formatEndpoints("contact-points", listNodes(cluster, site.datacenter(), CQL_PORT)))
+                                    formatEndpoints("contact-points", listNodes(cluster, site.datacenter())))
                             : listForKafka(cluster, site.datacenter(), strategy));
         }));
         return lines;
@@ -47,7 +45,7 @@ final class ClientSettings {
                 "bootstrap.servers",
                 own.map(Access::contactPoints)
                         .filter(points -> !points.isEmpty())
-                        .orElseGet(() -> listNodes(cluster, site, KAFKA_PORT))));
+                        .orElseGet(() -> listNodes(cluster, site))));
         lines.add("security.protocol=" + security.protocol());
         security.mechanism().ifPresent(mechanism -> lines.add("sasl.mechanism=" + mechanism));
         if (strategy.equals(TargetKeys.MIRROR_MAKER)) {
@@ -56,12 +54,12 @@ final class ClientSettings {
         return lines;
     }
 
-    private static List<Endpoint> listNodes(Cluster cluster, Datacenter site, int defaultPort) {
+    private static List<Endpoint> listNodes(Cluster cluster, Datacenter site) {
         int port = cluster.access().stream()
                 .flatMap(access -> access.contactPoints().stream())
                 .findFirst()
                 .map(Endpoint::port)
-                .orElse(defaultPort);
+                .orElse(cluster.kind().defaultPort());
         return site.nodes(cluster.name()).stream()
                 .flatMap(node -> node.address().stream())
                 .map(address -> new Endpoint(address, port))
