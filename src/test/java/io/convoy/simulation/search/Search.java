@@ -10,6 +10,7 @@ import java.util.TreeMap;
 
 /** Runs the scenarios of consecutive seeds, and prints each failure and a summary. */
 final class Search {
+    private static final int MOVES_PER_REPORT = 100;
 
     private final Strategy strategy;
     private final boolean shrinks;
@@ -35,6 +36,10 @@ final class Search {
 
             if (result.violation().isPresent() && !recordIfKnown(result)) {
                 report(result);
+            }
+            long done = seed - firstSeed + 1;
+            if (done % MOVES_PER_REPORT == 0 && done < moves) {
+                out.printf(Locale.ROOT, "%s: reached seed %d after %.0f CPU seconds%n", strategy.name(), seed, seconds);
             }
         }
         out.printf(
