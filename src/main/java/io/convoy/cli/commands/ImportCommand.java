@@ -62,8 +62,10 @@ final class ImportCommand implements Callable<Integer> {
     @Nullable
     Path write;
 
+    /** Rules give clusters their targets, so the help omits this option. */
     @Option(
             names = "--to",
+            hidden = true,
             paramLabel = "PROVIDER/REGION",
             description = "With --write: give each cluster without a target one there, with as many nodes and racks.")
     @Nullable
@@ -71,8 +73,7 @@ final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = "--strategy",
-            description =
-                    "With --write: pretend makes every cluster a simulated one. Another strategy applies to the targets of --to (default: what suits each cluster).",
+            description = "With --write: pretend makes every cluster a simulated one. ",
             defaultValue = "")
     String strategy;
 

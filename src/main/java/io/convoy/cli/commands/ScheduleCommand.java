@@ -32,9 +32,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "schedule",
-        description =
-                "Show the dates of waves and clusters and their slip; set the baseline, the deadline and cutover dates.",
-        subcommands = WhatIfCommand.class,
+        description = "Show, forecast, simulate and commit the dates of waves and clusters.",
+        subcommands = {WhatIfCommand.class, ForecastCommand.class, SimulateCommand.class},
         mixinStandardHelpOptions = true)
 final class ScheduleCommand implements Callable<Integer> {
 

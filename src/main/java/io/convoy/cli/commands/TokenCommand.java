@@ -35,7 +35,7 @@ final class TokenCommand {
             name = "create",
             description = {
                 "Create a token and print it. It is shown only once.",
-                "A role is viewer, planner, reviewer, operator, on-call, responder, automation, auditor, owner, scim or administrator, for the",
+                "A role is viewer, planner, reviewer, operator, responder, automation, auditor, owner, scim or administrator, for the",
                 "whole fleet or followed by @tenant:NAME, @environment:NAME, @wave:NAME or @application:NAME."
             },
             mixinStandardHelpOptions = true)

@@ -2,6 +2,8 @@ package io.convoy.cli.output;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 
@@ -10,16 +12,19 @@ public final class GroupedCommandListRenderer implements IHelpSectionRenderer {
 
     private static final String ENTRY = "  %-11s%s%n";
 
+    /** The help lists these commands as subcommands of {@code schedule}. */
+    private static final Set<String> MERGED = Set.of("forecast", "simulate");
+
     private static final List<Map.Entry<String, List<String>>> TASKS = List.of(
-            Map.entry("Start", List.of("sandbox", "demo", "up")),
-            Map.entry("Prepare", List.of("import", "rules", "assess", "fleet", "costs")),
-            Map.entry("Plan", List.of("plan", "review", "approve", "reviews", "dates")),
-            Map.entry("Move", List.of("wave", "run", "nodes", "schema", "aftercare")),
-            Map.entry("See the state", List.of("today", "status", "explain", "get", "reports")),
+            Map.entry("Start", List.of("demo", "sandbox", "up")),
+            Map.entry("Prepare", List.of("import", "rules", "assess", "fleet", "cost")),
+            Map.entry("Plan", List.of("plan", "review", "approve", "schedule")),
+            Map.entry("Move", List.of("wave", "run", "orders", "schema", "aftercare")),
+            Map.entry("See the state", List.of("today", "status", "explain", "get", "report")),
             Map.entry("Set up", List.of("client", "admin")));
 
     static boolean isCommand(String name) {
-        return CommandGroup.isMember(name)
+        return CommandGroup.isGroupOrMember(name)
                 || TASKS.stream().anyMatch(task -> task.getValue().contains(name));
     }
 
@@ -34,15 +39,18 @@ public final class GroupedCommandListRenderer implements IHelpSectionRenderer {
                 if (command != null) {
                     text.append(String.format(
                             ENTRY, name, command.commandSpec().usageMessage().description()[0]));
-                    if (CommandGroup.findByName(name).isPresent()) {
-                        text.append(String.format(
-                                ENTRY,
-                                "",
-                                "  " + String.join(", ", command.subcommands().keySet())));
-                    }
+                    CommandGroup.findByHelpEntry(name)
+                            .ifPresent(
+                                    group -> text.append(String.format(ENTRY, "", "  " + formatMembers(group, name))));
                 }
             }
         }
         return text + String.format("%nA group's name is optional: 'run pause' is the same as 'pause'.%n");
+    }
+
+    private static String formatMembers(CommandGroup group, String entry) {
+        return group.listMembers().stream()
+                .filter(member -> !member.equals(entry) && !MERGED.contains(member))
+                .collect(Collectors.joining(", ", entry.equals(group.commandName()) ? "" : "See also: ", ""));
     }
 }

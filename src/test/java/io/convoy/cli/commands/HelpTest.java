@@ -2,10 +2,14 @@ package io.convoy.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class HelpTest {
@@ -15,12 +19,14 @@ class HelpTest {
         Stream<String> listed = CliRunner.runWithoutServer("--help")
                 .out()
                 .lines()
+                .map(line -> line.replace("See also: ", ""))
                 .filter(line -> line.matches(" +[a-z].*"))
                 .flatMap(line -> line.startsWith("   ")
                         ? Stream.of(line.strip().split(", "))
                         : Stream.of(line.strip().split(" ", 2)[0]));
 
-        assertThat(listed)
+        assertThat(Stream.concat(
+                        listed, Stream.of("costs", "reviews", "dates", "nodes", "reports", "forecast", "simulate")))
                 .containsExactlyInAnyOrderElementsOf(
                         ConvoyCommand.createCommandLine().getSubcommands().keySet());
     }
@@ -32,6 +38,31 @@ class HelpTest {
                 .satisfies(output -> assertThat(output.err()).contains("127.0.0.1:1"));
         assertThat(CliRunner.runWithoutServer("client", "completion").out())
                 .contains("_picocli_convoy_run_pause", "_picocli_convoy_pause");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "costs cost,cost",
+        "reviews diff program,diff program",
+        "dates schedule,schedule",
+        "nodes orders a,orders a",
+        "reports report,report",
+        "forecast,schedule forecast",
+        "dates forecast,schedule forecast",
+        "simulate a.yaml,schedule simulate a.yaml",
+        "dates simulate a.yaml,schedule simulate a.yaml"
+    })
+    void aSpellingThatTheHelpOmitsRunsTheListedCommand(String omitted, String listed) {
+        assertThat(findImplementation(omitted)).isEqualTo(findImplementation(listed));
+    }
+
+    private static Object findImplementation(String line) {
+        String[] arguments = line.split(" ", -1);
+        List<CommandLine> path = ConvoyCommand.createCommandLineFor(arguments)
+                .parseArgs(arguments)
+                .asCommandLineList();
+        Object command = path.get(path.size() - 1).getCommand();
+        return command instanceof Method ? command : command.getClass();
     }
 
     @Test
