@@ -3,12 +3,12 @@ package io.convoy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,28 +17,70 @@ import org.junit.jupiter.api.Test;
 /** Keeps {@code docs/reference/configuration.md} equal to the code. {@code -Dconvoy.samples.write} regenerates its table of settings. */
 class ConfigurationPageTest {
 
-    private static final Path PAGE = Path.of("docs/reference/configuration.md");
-    private static final String TABLE_START = "## Settings\n\n| setting | default | meaning |\n|---|---|---|\n";
+    private static final GeneratedPage PAGE = GeneratedPage.inReference("configuration.md");
+
+    private static final Pattern TIMER = Pattern.compile(".*[.-](every|again)");
+    private static final Pattern DEFAULT_FROM_ALIAS = Pattern.compile("`\\$\\{(.*)}`");
+
+    private static final String TABLE_HEADER = "| setting | default | meaning |\n|---|---|---|\n";
 
     /** Matches a setting with its default in a {@code @Scheduled} or {@code @ConfigProperty} annotation. */
     private static final Pattern UNMAPPED_SETTING =
             Pattern.compile("(?:\"\\{|name = \")(convoy\\.[a-z.-]+)(?::|\", defaultValue = \")([^}\"]*)");
 
+    /** These timers exist only in a {@code @Scheduled} annotation, so they have no Javadoc. */
+    private static final Map<String, String> UNMAPPED_TIMERS = Map.of(
+            "convoy.approved-plans.every", "searches for approved plans whose daily check is due",
+            "convoy.cassandra.leases-every", "checks for Cassandra settings to restore",
+            "convoy.network.check-every", "checks of the connectivity of moving clusters",
+            "convoy.kafka.monitor-every", "checks for Kafka throttles to remove",
+            "convoy.kubernetes.monitor-every", "checks for paused operators to resume");
+
     private static final Pattern MAPPED_PREFIX = Pattern.compile("@ConfigMapping\\(prefix = \"([^\"]+)\"");
 
     @Test
     void theTableOfSettingsIsGeneratedFromTheMappings() throws IOException {
-        String rows = SettingsReference.renderRows(readSources().entrySet().stream()
+        Map<String, String> rows = mergeAliases(renderMappedRows());
+        StringBuilder settings = new StringBuilder("\n## Settings\n\n" + TABLE_HEADER);
+        rows.forEach((name, row) -> settings.append(TIMER.matcher(name).matches() ? "" : row));
+
+        PAGE.checkRest(ConfigurationPageTest.class, settings + formatTimers(rows));
+    }
+
+    private static String formatTimers(Map<String, String> mappedRows) throws IOException {
+        Map<String, String> rows = new TreeMap<>(mappedRows);
+        readSources().values().stream()
+                .flatMap(source -> UNMAPPED_SETTING.matcher(source).results())
+                .forEach(setting -> rows.putIfAbsent(
+                        setting.group(1),
+                        "| `%s` | `%s` | The interval between %s. |\n"
+                                .formatted(setting.group(1), setting.group(2), UNMAPPED_TIMERS.get(setting.group(1)))));
+        rows.keySet().removeIf(TIMER.asMatchPredicate().negate());
+        assertThat(rows.keySet())
+                .filteredOn(name -> !mappedRows.containsKey(name))
+                .containsExactlyInAnyOrderElementsOf(UNMAPPED_TIMERS.keySet());
+        return "\n## Timers\n\n<details><summary>The intervals of background work rarely need a change.</summary>\n\n"
+                + TABLE_HEADER + String.join("", rows.values()) + "\n</details>\n";
+    }
+
+    /** Gives a setting whose default is its alias one row, with the alias's default. */
+    private static Map<String, String> mergeAliases(Map<String, String> rows) {
+        Map<String, String> merged = new TreeMap<>(rows);
+        rows.forEach((name, row) -> DEFAULT_FROM_ALIAS.matcher(row).results().forEach(alias -> {
+            String defaultValue =
+                    Objects.requireNonNull(merged.remove(alias.group(1))).split(" \\| ", 3)[1];
+            merged.put(
+                    name,
+                    row.replace(alias.group(), defaultValue).replace(" |\n", " Alias: `" + alias.group(1) + "`. |\n"));
+        }));
+        return merged;
+    }
+
+    private static Map<String, String> renderMappedRows() throws IOException {
+        return SettingsReference.renderRows(readSources().entrySet().stream()
                 .filter(source -> source.getValue().contains("\n@ConfigMapping"))
                 .map(Map.Entry::getKey)
                 .toList());
-        String page = Files.readString(PAGE);
-        String expected = page.substring(0, page.indexOf(TABLE_START)) + TABLE_START + rows;
-        if (Boolean.getBoolean("convoy.samples.write")) {
-            Files.writeString(PAGE, expected);
-        }
-
-        assertThat(PAGE).content(StandardCharsets.UTF_8).isEqualTo(expected);
     }
 
     @Test
@@ -50,13 +92,13 @@ class ConfigurationPageTest {
                 .map(setting -> "| `" + setting.group(1) + "` | `" + setting.group(2) + "` |")
                 .toList();
 
-        assertThat(PAGE).content(StandardCharsets.UTF_8).contains(rows);
+        assertThat(PAGE.read()).contains(rows);
     }
 
     /** The server refuses to start if a file sets a key that lies under a mapping's prefix but is not in that mapping. */
     @Test
     void everySettingUnderTheMappedPrefixesIsInItsMapping() throws IOException {
-        String table = Files.readString(PAGE).split(Pattern.quote(TABLE_START), 2)[1];
+        Map<String, String> mapped = renderMappedRows();
         Collection<String> sources = readSources().values();
         List<String> prefixes = sources.stream()
                 .flatMap(source -> MAPPED_PREFIX.matcher(source).results())
@@ -68,7 +110,7 @@ class ConfigurationPageTest {
                         .map(setting -> setting.group(1)))
                 .filteredOn(setting -> prefixes.stream().anyMatch(setting::startsWith))
                 .isNotEmpty()
-                .allMatch(setting -> table.contains("`" + setting + "`"));
+                .allMatch(mapped::containsKey);
     }
 
     private static Map<Path, String> readSources() throws IOException {

@@ -36,7 +36,8 @@ final class SettingsReference {
         this.trees = trees;
     }
 
-    static String renderRows(List<Path> sources) throws IOException {
+    /** Returns each row by the name of its setting. */
+    static Map<String, String> renderRows(List<Path> sources) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             JavacTask task = (JavacTask) compiler.getTask(
@@ -49,7 +50,7 @@ final class SettingsReference {
                         type,
                         findValue(type.getModifiers(), "ConfigMapping").orElseThrow());
             }
-            return String.join("", reference.rows.values());
+            return reference.rows;
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 
 /**
  * The table of the keys of the inventory's {@code target} by strategy. Every plan gets a finding for each key that is
- * set but has no effect in the plan's strategy. The table is printed in {@code docs/guides/inventory.md}.
+ * set but has no effect in the plan's strategy. The table is printed in {@code docs/reference/inventory-keys.md}.
  */
 @Singleton
 public final class TargetKeys implements PlanCheck {

@@ -1,11 +1,11 @@
 package io.convoy.migration.plan.review;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.convoy.GeneratedPage;
 import io.convoy.cli.sandbox.TestSimulatedNodes;
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.Refusal;
@@ -140,7 +140,7 @@ class TargetKeysTest {
                 .forEach(sampled::addAll);
 
         assertThat(sampled)
-                .as("add a new key to TargetKeys, target-samples.yaml and docs/guides/inventory.md")
+                .as("add a new key to TargetKeys, target-samples.yaml and docs/reference/inventory-keys.md")
                 .containsExactlyInAnyOrderElementsOf(
                         ModelFields.listPaths(MigrationTarget.class, "").toList());
         assertThat(TRIALS.stream().map(Trial::strategy).distinct())
@@ -178,14 +178,19 @@ class TargetKeysTest {
     }
 
     @Test
-    void theManualPrintsTheTable() {
+    void theManualPrintsTheTable() throws IOException {
+
         String rows = TargetKeys.KEYS.stream()
                 .map(key -> TargetKeys.STRATEGIES.stream()
                         .map(strategy -> describeUse(key, strategy))
                         .collect(Collectors.joining(" | ", "| `" + key.name() + "` | ", " |\n")))
                 .collect(Collectors.joining());
 
-        assertThat(Path.of("docs/guides/inventory.md")).content(UTF_8).contains("---|\n" + rows + "\n");
+        GeneratedPage.inReference("inventory-keys.md")
+                .checkRest(
+                        TargetKeysTest.class,
+                        "\n| key of `target` | Cassandra | K8ssandra | shared cluster | drain-out | MirrorMaker | `pretend` |\n|---|---|---|---|---|---|---|\n"
+                                + rows);
     }
 
     @Test
