@@ -110,8 +110,7 @@ public class ClientGates {
             ClientGate gate, boolean wasOpen, Attempt attempt, Position position, StepContext context) {
         for (ClientGateProof proof : proofs) {
             GateClosure closure = new GateClosure(proof.name(), wasOpen);
-            if (proof.appliesTo(gate, position)
-                    && !StepObjections.isWaived(context, closure.toObjection().name())) {
+            if (proof.appliesTo(gate, position) && !StepObjections.isOverruled(context, closure.toObjection())) {
                 Optional<Outcome> obstacle = checkSafely(proof, gate, position, context);
                 if (obstacle.isPresent()) {
                     boolean wasBlocked = attempt.findGateClosure().equals(Optional.of(closure))

@@ -9,6 +9,7 @@ import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public final class StepObjections {
             List<StepObjection> objections,
             Duration checkAgainAfter) {
         List<StepObjection> unresolved = objections.stream()
-                .filter(objection -> !isOverruled(context, objection.kind(), objection.name()))
+                .filter(objection -> !isOverruled(context, objection))
                 .toList();
         if (unresolved.isEmpty()) {
             return Optional.empty();
@@ -77,7 +78,9 @@ public final class StepObjections {
      * the run's checks.
      */
     public static boolean isWaived(StepContext context, String name) {
-        return isOverruled(context, StepObjection.Kind.WAIVABLE, name);
+        return isWaivedByInventory(context, name)
+                || Waiver.find(context.notes(), StepObjection.Kind.WAIVABLE, name)
+                        .isPresent();
     }
 
     /**
@@ -94,14 +97,19 @@ public final class StepObjections {
         return "convoy override " + cluster + " " + step + quoteNames(losses.stream(), " --lose ") + " --reason REASON";
     }
 
-    private static boolean isOverruled(StepContext context, StepObjection.Kind kind, String name) {
+    /** Returns whether the objection is overruled for the direction in which the run goes now. */
+    static boolean isOverruled(StepContext context, StepObjection objection) {
+        return (!objection.isLoss() && isWaivedByInventory(context, objection.name()))
+                || Waiver.find(context.notes(), objection.kind(), objection.name())
+                        .filter(waiver -> context.direction() == RunState.Direction.FORWARD || waiver.coversRollback())
+                        .isPresent();
+    }
+
+    private static boolean isWaivedByInventory(StepContext context, String name) {
         Optional<String> reason =
                 context.cluster().target().map(target -> target.waivers().get(name));
-        if (kind == StepObjection.Kind.WAIVABLE && reason.isPresent()) {
-            recordInventoryWaiver(context, name, reason.get());
-            return true;
-        }
-        return Waiver.find(context.notes(), kind, name).isPresent();
+        reason.ifPresent(text -> recordInventoryWaiver(context, name, text));
+        return reason.isPresent();
     }
 
     /**

@@ -11,10 +11,25 @@ import java.util.Optional;
  * @param objection the reason for stopping that is ignored
  * @param reason the operator's justification
  * @param by the operator's name
+ * @param endsWithRollback whether a rollback asks again, because the same name then stands for another risk
  */
-public record Waiver(StepObjection objection, String reason, String by, Instant at) {
+public record Waiver(
+        StepObjection objection, String reason, String by, Instant at, Optional<Boolean> endsWithRollback) {
 
     private static final NoteKey<Waiver> KEY = new NoteKey<>("waiver", Waiver.class);
+
+    public Waiver(StepObjection objection, String reason, String by, Instant at) {
+        this(objection, reason, by, at, Optional.empty());
+    }
+
+    /** Marks a waiver of the move itself. In a rollback, a proof is about the other side and about later writes. */
+    public Waiver beforeRollback() {
+        return objection.name().startsWith("proof:") ? new Waiver(objection, reason, by, at, Optional.of(true)) : this;
+    }
+
+    public boolean coversRollback() {
+        return !endsWithRollback.orElse(false);
+    }
 
     public static void save(RunNotes notes, Waiver waiver) {
         notes.put(noteKey(waiver.objection().kind(), waiver.objection().name()), waiver);

@@ -19,6 +19,7 @@ import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.Run;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Active;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.NoteStore;
@@ -134,7 +135,11 @@ public class RunOverrides {
                 .filter(objection -> names.contains(objection.name()))
                 .toList();
         JsonNotes notes = noteStore.open(id);
-        waived.forEach(objection -> Waiver.save(notes, new Waiver(objection, reason, actor.name(), clock.instant())));
+        for (StepObjection objection : waived) {
+            Waiver waiver = new Waiver(objection, reason, actor.name(), clock.instant());
+            Waiver.save(notes, position.direction() == RunState.Direction.FORWARD ? waiver.beforeRollback() : waiver);
+        }
+
         noteStore.save(id, notes);
         return commands.recordDecision(run, "step.waived", auditDetails(position, waived, reason), actor);
     }

@@ -315,6 +315,21 @@ class ClientGateProofsTest {
         assertThat(poll()).isEmpty();
     }
 
+    @Test
+    void aProofThatWasWaivedForTheCutoverStillProtectsTheRollback() {
+        assertThat(poll()).isEmpty();
+        oldNode.isUp = false;
+        StepObjection missedWrites = StepObjections.listIn(poll().orElseThrow()).get(0);
+        Waiver.save(notes, new Waiver(missedWrites, "urgent", "ann", now).beforeRollback());
+        assertThat(poll()).isEmpty();
+
+        position = new Position(position.plan(), position.step(), Direction.BACK);
+        ring.write("shop", newNode);
+        ring.listNodes(target).forEach(node -> node.isUp = false);
+
+        assertThat(listObjections()).containsExactly("proof:missed-writes");
+    }
+
     private static ChangePlan buildPlan(Topology topology) {
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
                 .buildPlan("fleet", TestClusters.orders(), Optional.of(topology));

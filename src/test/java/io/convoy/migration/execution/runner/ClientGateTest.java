@@ -11,6 +11,7 @@ import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.DeletionGuards;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Run;
@@ -137,6 +138,10 @@ class ClientGateTest {
                 new RunCommands(rig.store, rig.triggers, rig.policies, rig.clock),
                 rig.clock);
         inTransaction(() -> overrides.waiveObjections(rig.run, Set.of("proof:data"), "checked by hand", ANN));
+        assertThat(Waiver.listIn(notes.open(rig.run)))
+                .extracting(Waiver::coversRollback)
+                .containsExactly(false);
+
         rig.pollUntilIdle();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
