@@ -221,10 +221,21 @@ public final class UnprovenRanges {
         return new OpenLosses(flow, replicas, open);
     }
 
-    /** Returns whether a quorum of the destination may have lost its unsynced commit logs while the record was kept. */
+    /**
+     * Returns whether a quorum of the destination may have lost its disks or its unsynced commit logs while the record was kept.
+     * Disks need not be lost together, because a replacement may stream from the replica that has missed a write.
+     */
     public boolean hasQuorumOutage(WriteFlow flow, int replicas) {
-        return findLossesAfter(Instant.EPOCH, flow, Set.of(replicas)).losses().stream()
-                .anyMatch(loss -> loss.cause() == Cause.JOINT_OUTAGE || loss.cause() == Cause.UNWATCHED_OUTAGE);
+        List<PossibleLoss> open =
+                findLossesAfter(Instant.EPOCH, flow, Set.of(replicas)).losses();
+        List<PossibleLoss> lostDisks = open.stream()
+                .filter(loss ->
+                        loss.cause() == Cause.LOST_STORAGE && loss.datacenter().equals(flow.destination()))
+                .toList();
+        return lostDisks.stream().map(PossibleLoss::hostId).distinct().count() > replicas / 2
+                || lostDisks.stream().anyMatch(loss -> loss.countFailedReplicas(replicas) > replicas / 2)
+                || open.stream()
+                        .anyMatch(loss -> loss.cause() == Cause.JOINT_OUTAGE || loss.cause() == Cause.UNWATCHED_OUTAGE);
     }
 
     /** Returns the events since the start of the deletion guard's long comparison that do not call for yet another one. */

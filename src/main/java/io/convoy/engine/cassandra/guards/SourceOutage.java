@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Tells whether a rollback must guard a new datacenter that no client has used. Old nodes that fail together lose their
- * unsynced commit logs, so the new replicas may have the last copies of those writes.
+ * unsynced commit logs or their disks, so the new replicas may have the last copies of those writes.
  */
 record SourceOutage(GuardClusterAccess clusterAccess, GuardClusterAccess.ReplicaLayout layout, StepContext context) {
 

@@ -68,7 +68,7 @@ record KeyspaceResetCheck(GateHistory gates, RebuildDatacenter step, StepContext
                 .toList();
     }
 
-    /** Returns whether the new replicas may have writes that the old ones have lost, as in a power failure. */
+    /** Returns whether the new replicas may have writes that the old ones have lost, with their power or their disks. */
     boolean mayHoldLastCopies(Replication replication) {
         WriteFlow back = new WriteFlow(step.datacenter(), step.source());
         return replication.replicasIn(step.datacenter()) > 0
