@@ -87,7 +87,7 @@ class K8ssandraTroubleIT {
         convoy.awaitFailure(run, "rebuild-pods");
         convoy.killAndRestartAt(run, "rebuild-pods");
         convoy.killAndRestartAt(run, "replicate-shop-2");
-        convoy.killAndRestartAt(run, "rebuild-by-operator");
+        convoy.killAndRestartAt(run, "rebuild-dc-new");
         convoy.awaitBegun(run, "gate");
         resumeOperatorFromOutside(kubernetes.oldApi(), run);
         rig.workload().cutOver();
@@ -96,8 +96,7 @@ class K8ssandraTroubleIT {
         rig.finishAndAssertMigrated();
         assertThat(convoy.client().get("/runs/" + run).toString())
                 .contains("The rebuild failed on shop-dc-east2-r1-sts-0")
-                .contains("The task dc-new-rebuild has failed: 1 of 2 pods are rebuilt")
-                .contains("The task dc-new-rebuild has rebuilt 2 pods from dc-east2")
+                .contains("The rebuild from dc-east2 is complete on shop-dc-new-r1-sts-0, shop-dc-new-r2-sts-0")
                 .contains("The Helm release k8ssandra-operator/k8ssandra-operator is left");
     }
 

@@ -16,9 +16,7 @@ import io.convoy.migration.plan.model.PlatformPhases;
 import io.convoy.migration.plan.model.PlatformPhases.DatacenterRebuildInput;
 import io.convoy.migration.plan.model.StepDraft;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -156,7 +154,6 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                         migration.targetName(),
                         migration.source(),
                         findFilledSibling(migration),
-                        countReplicasByKeyspace(migration),
                         rates.estimateRebuild(migration))));
     }
 
@@ -172,17 +169,6 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                 .allMatch(replication ->
                         replication.replicasIn(migration.source()) == 0 || replication.replicasIn(firstTarget) > 0);
         return firstHasAllKeyspaces && !isFirst(migration) ? Optional.of(firstTarget) : Optional.empty();
-    }
-
-    private static Map<String, Integer> countReplicasByKeyspace(DatacenterMigration migration) {
-        Map<String, Integer> replicas = new HashMap<>();
-        observedKeyspaces(migration).forEach(keyspace -> replicas.put(keyspace.name(), 0));
-        migration
-                .keyspaces()
-                .forEach(keyspace -> replicas.put(
-                        keyspace.name(), keyspace.expandedReplication().replicasIn(migration.targetName())));
-        replicas.keySet().removeIf(name -> OperatorReplication.isManagedByOperator(name, migration));
-        return replicas;
     }
 
     private static Stream<Keyspace> observedKeyspaces(DatacenterMigration migration) {

@@ -1,7 +1,6 @@
 package io.convoy.engine.k8ssandra.planning;
 
 import static io.convoy.engine.k8ssandra.model.ResourceKind.CASSANDRA_DATACENTER;
-import static io.convoy.engine.k8ssandra.model.ResourceKind.CASSANDRA_TASK;
 import static io.convoy.engine.k8ssandra.model.ResourceKind.DEPLOYMENT;
 import static io.convoy.engine.k8ssandra.model.ResourceKind.K8SSANDRA_CLUSTER;
 import static io.convoy.engine.k8ssandra.model.ResourceKind.MEDUSA_BACKUP;
@@ -162,9 +161,7 @@ final class KubernetesStateReader {
         access.require(place, CASSANDRA_DATACENTER, "list");
         boolean hasVolumeClaims = access.require(place, VOLUME_CLAIM, "list", "delete")
                 && !access.side().listVolumeClaims(location).isEmpty();
-        if (access.side().location().standardRebuild()) {
-            access.require(place, CASSANDRA_TASK, "get", "delete");
-        }
+
         return new DatacenterSnapshot(
                 spec,
                 location,

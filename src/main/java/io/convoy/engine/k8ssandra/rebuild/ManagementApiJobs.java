@@ -9,6 +9,7 @@ import io.convoy.engine.k8ssandra.client.PodHttpClient;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter.PodNode;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
+import io.convoy.inventory.model.Endpoint;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -18,6 +19,8 @@ import java.util.Optional;
  * restarts.
  */
 record ManagementApiJobs(PodHttpClient http) {
+
+    static final ManagementApiJobs PLAIN = new ManagementApiJobs(PodHttpClient.PLAIN);
 
     private static final int NOT_FOUND = 404;
 
@@ -44,16 +47,17 @@ record ManagementApiJobs(PodHttpClient http) {
      * first and then skips the ranges that the first has copied.
      */
     String startRebuild(PodNode pod, String source) {
-        PodHttpClient.PodResponse response = send("POST", pod, "/api/v1/ops/node/rebuild?src_dc=", source);
+        PodHttpClient.PodResponse response =
+                send("POST", pod.managementApi(), "/api/v1/ops/node/rebuild?src_dc=", source);
         String id = response.text().strip();
         if (!id.matches("[\\w-]{1,64}")) {
-            throw unexpectedResponse(pod, response);
+            throw unexpectedResponse(pod.pod(), response);
         }
         return id;
     }
 
-    Optional<JobStatus> findJob(PodNode pod, String id) {
-        PodHttpClient.PodResponse response = send("GET", pod, "/api/v0/ops/executor/job?job_id=", id);
+    Optional<JobStatus> findJob(String pod, Endpoint endpoint, String id) {
+        PodHttpClient.PodResponse response = send("GET", endpoint, "/api/v0/ops/executor/job?job_id=", id);
         if (response.status() == NOT_FOUND) {
             return Optional.empty();
         }
@@ -69,12 +73,12 @@ record ManagementApiJobs(PodHttpClient http) {
         }
     }
 
-    private PodHttpClient.PodResponse send(String method, PodNode pod, String path, String queryValue) {
-        return http.send(method, pod.managementApi(), path + URLEncoder.encode(queryValue, StandardCharsets.UTF_8));
+    private PodHttpClient.PodResponse send(String method, Endpoint endpoint, String path, String queryValue) {
+        return http.send(method, endpoint, path + URLEncoder.encode(queryValue, StandardCharsets.UTF_8));
     }
 
-    private static KubernetesException unexpectedResponse(PodNode pod, PodHttpClient.PodResponse response) {
+    private static KubernetesException unexpectedResponse(String pod, PodHttpClient.PodResponse response) {
         return new KubernetesException(
-                "The Management API of " + pod.pod() + " answered " + response.status() + " and named no job", false);
+                "The Management API of " + pod + " answered " + response.status() + " and named no job", false);
     }
 }

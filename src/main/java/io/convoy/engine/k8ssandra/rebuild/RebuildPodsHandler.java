@@ -8,6 +8,7 @@ import io.convoy.engine.k8ssandra.client.KubernetesSide;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter.PodNode;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
+import io.convoy.inventory.model.Endpoint;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Rebuilds the pods of a datacenter one rack at a time, with asynchronous jobs of the Management API. A pod's rebuild
@@ -38,15 +40,21 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
     private static final String COMPLETED = "COMPLETED";
 
     /** A copy of the step's memory, for the gaps of a run that is not being polled. */
-    private static final NoteKey<PodJobs> JOBS = new NoteKey<>("rebuild-jobs", PodJobs.class);
+    private static final NoteKey<LocatedJobs> JOBS = new NoteKey<>("rebuild-jobs", LocatedJobs.class);
 
-    /** The pods on which a poll has seen these jobs, and their client. */
-    private record JobLocations(Map<String, String> jobs, ManagementApiJobs api, List<PodNode> pods) {}
+    /**
+     * The jobs, with what a gap needs in order to ask for them while the API server is down.
+     *
+     * @param endpoints the Management API of each pod, by its name
+     */
+    record LocatedJobs(Map<String, String> byPod, Optional<Map<String, String>> endpoints, Optional<Boolean> usesTls) {}
+
+    private record JobLocations(ManagementApiJobs api, Map<String, String> endpoints) {}
 
     private final KubernetesClients kubernetesClients;
 
-    /** Lets a gap begin while the API server is down. It is not stored, because the client may hold a private key. */
-    private final Map<ClusterName, JobLocations> lastLocations = new ConcurrentHashMap<>();
+    /** The clients of open jobs. They are not stored, because they may hold a private key. */
+    private final Map<ClusterName, ManagementApiJobs> lastClients = new ConcurrentHashMap<>();
 
     RebuildPodsHandler(KubernetesClients kubernetesClients) {
         this.kubernetesClients = kubernetesClients;
@@ -70,11 +78,15 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
                 return rebuildNextRack(step, api, pods, jobs, context.streams());
             } finally {
                 memory.set(new PodJobs(jobs));
-                context.notes().put(JOBS.child(context.step()), new PodJobs(jobs));
+                context.notes()
+                        .put(
+                                JOBS.child(context.step()),
+                                new LocatedJobs(
+                                        jobs,
+                                        Optional.of(listEndpoints(pods)),
+                                        Optional.of(!api.equals(ManagementApiJobs.PLAIN))));
                 context.streams().reportRunning(hasOpenJob(jobs));
-                lastLocations.compute(
-                        context.cluster().name(),
-                        (cluster, earlier) -> hasOpenJob(jobs) ? new JobLocations(jobs, api, pods) : null);
+                lastClients.compute(context.cluster().name(), (cluster, earlier) -> hasOpenJob(jobs) ? api : null);
             }
         });
     }
@@ -85,19 +97,16 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
         if (!(current instanceof RebuildPods step)) {
             return true;
         }
-        Map<String, String> jobs = context.notes()
-                .find(JOBS.child(context.step()))
-                .map(PodJobs::byPod)
-                .orElse(Map.of());
-        if (!hasOpenJob(jobs)) {
+        LocatedJobs jobs = context.notes().find(JOBS.child(context.step())).orElse(null);
+        if (jobs == null || !hasOpenJob(jobs.byPod())) {
             return true;
         }
         try {
             JobLocations locations = locateJobs(jobs, step, context);
-            return locations.pods().stream()
-                    .flatMap(pod -> Optional.ofNullable(jobs.get(pod.pod()))
+            return locations.endpoints().entrySet().stream()
+                    .flatMap(pod -> Optional.ofNullable(jobs.byPod().get(pod.getKey()))
                             .filter(id -> !id.equals(COMPLETED))
-                            .flatMap(id -> locations.api().findJob(pod, id))
+                            .flatMap(id -> locations.api().findJob(pod.getKey(), Endpoint.parse(pod.getValue()), id))
                             .stream())
                     .allMatch(job ->
                             job.status().equals(COMPLETED) || job.status().equals("ERROR"));
@@ -106,18 +115,23 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
         }
     }
 
-    private JobLocations locateJobs(Map<String, String> jobs, RebuildPods step, StepContext context) {
+    private JobLocations locateJobs(LocatedJobs jobs, RebuildPods step, StepContext context) {
         try {
             KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
-            return new JobLocations(jobs, ManagementApiJobs.of(side, datacenter), side.listPods(datacenter));
+            return new JobLocations(ManagementApiJobs.of(side, datacenter), listEndpoints(side.listPods(datacenter)));
         } catch (KubernetesException e) {
-            // Another instance may have started later jobs, on pods with other addresses.
-            return Optional.ofNullable(lastLocations.get(context.cluster().name()))
-                    .filter(last -> last.jobs().equals(jobs))
-                    .orElseThrow(() -> e);
+            Optional<ManagementApiJobs> api = jobs.usesTls().orElse(true)
+                    ? Optional.ofNullable(lastClients.get(context.cluster().name()))
+                    : Optional.of(ManagementApiJobs.PLAIN);
+            return new JobLocations(api.orElseThrow(() -> e), jobs.endpoints().orElseThrow(() -> e));
         }
+    }
+
+    private static Map<String, String> listEndpoints(List<PodNode> pods) {
+        return pods.stream().collect(Collectors.toMap(PodNode::pod, pod -> pod.managementApi()
+                .toString()));
     }
 
     private static boolean hasOpenJob(Map<String, String> jobs) {
@@ -137,8 +151,8 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
         for (PodNode pod : unfinishedPods.stream()
                 .filter(candidate -> candidate.rack().equals(rack))
                 .toList()) {
-            Optional<ManagementApiJobs.JobStatus> job =
-                    Optional.ofNullable(jobs.get(pod.pod())).flatMap(id -> api.findJob(pod, id));
+            Optional<ManagementApiJobs.JobStatus> job = Optional.ofNullable(jobs.get(pod.pod()))
+                    .flatMap(id -> api.findJob(pod.pod(), pod.managementApi(), id));
             if (job.isEmpty()) {
                 jobs.remove(pod.pod());
                 if (streams.requestStart().isPresent()) {

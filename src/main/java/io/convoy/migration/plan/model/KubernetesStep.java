@@ -355,7 +355,7 @@ public sealed interface KubernetesStep extends Step {
 
     /**
      * Removes the annotations that ask k8ssandra-operator to rebuild this new datacenter, and deletes the CassandraTask
-     * of any earlier rebuild.
+     * of any earlier rebuild. Only plans up to release 0.3.0 have this step.
      */
     record ClearRebuildTask(String datacenter) implements KubernetesStep {
         @Override
@@ -366,7 +366,7 @@ public sealed interface KubernetesStep extends Step {
 
     /**
      * Asks k8ssandra-operator to rebuild a new datacenter from another new one, and checks that the resulting
-     * CassandraTask succeeds on every pod.
+     * CassandraTask succeeds on every pod. Only plans up to release 0.3.0 have this step.
      *
      * @param replicas the replication factor of every user keyspace in the datacenter, which is 0 if it has no replicas
      *     there

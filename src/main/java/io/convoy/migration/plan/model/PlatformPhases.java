@@ -62,10 +62,7 @@ public record PlatformPhases(
      * blocked.
      *
      * @param sibling another new datacenter that already has all of these keyspaces, if there is one
-     * @param replicas the replication factor of every user keyspace in the target, which is 0 if it has no replicas
-     *     there
      * @param expected the expected duration if all nodes stream at once
      */
-    public record DatacenterRebuildInput(
-            String target, String source, Optional<String> sibling, Map<String, Integer> replicas, Duration expected) {}
+    public record DatacenterRebuildInput(String target, String source, Optional<String> sibling, Duration expected) {}
 }
