@@ -94,6 +94,9 @@ public final class MirrorMakerPlanBuilder {
                 Severity.WARNING,
                 "exactly once",
                 "If MirrorMaker dies, consumers without isolation.level=read_committed get some copies twice."
+                        + (migration.topics().stream().anyMatch(TopicDefinition::isCompacted)
+                                ? " In a compacted topic, the surplus copies can come before earlier records."
+                                : "")
                         + " A consumer may see part of a source's transaction. Groups continue at exactly their next"
                         + " record, unless compaction has removed the records around it.",
                 "Set isolation.level=read_committed in every consumer before it moves."));

@@ -9,7 +9,7 @@ record ClientHarms(Estate estate, Client client) {
     Stream<Harm> list() {
         Stream.Builder<Harm> harms = Stream.builder();
         if ((!client.reads.isEmpty() && client.readsFrom.isEmpty())
-                || (!client.writes.isEmpty() && client.writesTo.isEmpty())) {
+                || !client.writesTo.keySet().containsAll(client.writes)) {
             harms.add(Harm.toClients(client + " is stopped"));
         }
         Stream.concat(client.readsFrom.stream(), client.writesTo.values().stream())

@@ -84,11 +84,16 @@ final class RecordInvariants {
             if (!entry.isAborted()) {
                 report(Invariant.INTEGRITY, "aborted", client + " gets an aborted record as a committed one");
             }
-        } else if (!client.received.get(write.id)) {
+        } else if (!client.received.get(write.id) && !isAbortedInCompactedTopic(entry, write)) {
             client.received.set(write.id);
             client.receivedPartitions.add(write.partition);
             checkOrder(client, write, entry);
         }
+    }
+
+    /** The log cleaner may remove any leading part of an aborted batch, so only the final copy counts: it must arrive too, and in order. */
+    private static boolean isAbortedInCompactedTopic(RecordLog.Entry entry, Write write) {
+        return entry.isAborted() && write.partition.topic().equals(Estate.PROFILES);
     }
 
     private void checkOrder(Client client, Write write, RecordLog.Entry entry) {
