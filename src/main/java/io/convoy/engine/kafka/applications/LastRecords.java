@@ -78,8 +78,11 @@ final class LastRecords {
         }
         endOffsets.topics().forEach((topic, end) -> {
             if (topics.contains(topic) && (end.since().isAfter(quietSince) || since.isAfter(quietSince))) {
-                growing.add(
-                        toObjection(topic, "must get no record in " + from + " for " + QUIET_TIME.toSeconds() + " s"));
+                boolean hasGrownSince = end.since().isAfter(since.plus(QUIET_TIME));
+                growing.add(toObjection(
+                        topic,
+                        "must get no record in " + from + " for " + QUIET_TIME.toSeconds() + " s"
+                                + (hasGrownSince ? "; if it keeps growing, find and stop its other producer" : "")));
             }
         });
         return withoutWaived(growing, context);
