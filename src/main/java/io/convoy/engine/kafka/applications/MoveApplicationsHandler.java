@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.applications;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.twoclusters.IncompleteCopies;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.inventory.applications.ApplicationCatalog;
 import io.convoy.migration.execution.applications.ApplicationCutover;
@@ -144,7 +145,9 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         if (context.windDown().isRequested() && movers.stream().anyMatch(ApplicationMover::isInTransit)) {
             context.windDown().reportWorkInFlight();
         }
-        Optional<Outcome> incomplete = poll.incompleteCopies().raise(step.destination(), context, POLL_INTERVAL);
+        Optional<Outcome> incomplete = poll.incompleteCopies()
+                .raise(step.destination(), context, POLL_INTERVAL)
+                .or(() -> poll.incompleteCopies().awaitRepetition(step.destination(), POLL_INTERVAL));
         boolean mayEndEarly = context.confirmation().isPresent()
                 || poll.graph().applications().stream().allMatch(ApplicationUse::isWriter);
         if (step.scope() == Scope.READERS
@@ -164,6 +167,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         if (outcome instanceof Outcome.Done) {
             outcome = findReasonToContinue(poll).orElse(outcome);
         }
+
         List<StepObjection> overdue = Stream.concat(
                         poll.listRemovalObjections().stream(),
                         movers.stream().flatMap(mover -> mover.listOverdueObjections().stream()))
@@ -185,7 +189,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         if (poll.findGateClosure().isPresent()) {
             return Optional.of(Outcome.waiting("All applications are done, but the gate is closed", POLL_INTERVAL));
         }
-        if (!poll.incompleteCopies().objectionsByTopic().isEmpty()) {
+        if (!poll.incompleteCopies().isEmpty()) {
             // The point of no return may come next, and would rule out a rollback.
             return Optional.of(Outcome.waiting("All applications are done", POLL_INTERVAL));
         }
@@ -243,6 +247,9 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 context,
                 List.copyOf(objections),
                 obstacles.stream().map(Condition::remedy).toList()));
+        incompleteCopies
+                .filter(Outcome.Waiting.class::isInstance)
+                .ifPresent(repetition -> objections.add(IncompleteCopies.REPETITION));
         progress = incompleteCopies
                 .map(raised -> raised.conditions().get(0).text())
                 .map(progress::appendDetail)

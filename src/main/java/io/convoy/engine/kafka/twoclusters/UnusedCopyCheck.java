@@ -17,6 +17,7 @@ import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -43,18 +44,30 @@ record UnusedCopyCheck(MirrorRoute route, MirrorReading reading, StepContext con
         });
     }
 
-    /** A restored run may have forgotten a release, and a waiver lets clients use the copy as it is. */
+    /** A restored run may have forgotten a release. */
     private boolean isOwnedBySource(String topic, String copy, RepeatedCopies.Cause cause) {
         RunNotes notes = context.notes();
         return !RestoredRecord.existsIn(notes)
-                && !StepObjections.isWaived(context, "topic:" + topic)
-                && !StepObjections.isWaived(context, "proof:" + IncompleteCopies.PROOF)
+                && !isKeptByWaiver(topic)
                 && !OwnedTopics.load(notes).borrowed().contains(copy)
                 && !TopicOwnership.mayClientsUseCopy(topic, notes)
                 // The keys that the source lacks could be those of an undeclared writer that has moved.
                 && (cause == RepeatedCopies.Cause.RECREATED
                         || !TopicOwnership.load(notes).hasReleasedApplications()
                         || WithheldGrants.load(notes).covers(copy));
+    }
+
+    /** A waiver lets clients use the faulty copy as it is, but not what a restarted worker has put in its place. */
+    private boolean isKeptByWaiver(String topic) {
+        boolean isReplaced = Optional.ofNullable(RepeatedCopies.load(context.notes())
+                        .select(RepeatedCopies.Stage.REPLACING)
+                        .get(topic))
+                .filter(copy -> !copy.faultyCopyId().equals(reading.copyId(topic)))
+                .isPresent();
+        return StepObjections.isWaived(context, IncompleteCopies.REPETITION.name())
+                || (!isReplaced
+                        && (StepObjections.isWaived(context, "topic:" + topic)
+                                || StepObjections.isWaived(context, "proof:" + IncompleteCopies.PROOF)));
     }
 
     private boolean hasGroups(String copy) {

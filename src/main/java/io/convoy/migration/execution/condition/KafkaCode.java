@@ -82,7 +82,7 @@ public enum KafkaCode implements ConditionCode {
             "Correct what keeps Convoy from moving the new topics' replicas off the old brokers."),
 
     MIRROR_COPY_REPEATED(
-            Effect.CLOSE_GATE,
+            Effect.WAIT,
             Concern.SCHEDULE,
             "Wait for the new copy",
             "Convoy replaces a faulty copy that no client uses yet, and then continues by itself."),

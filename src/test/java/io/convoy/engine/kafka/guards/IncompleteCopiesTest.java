@@ -310,6 +310,28 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
         assertThat(listDeletionObjections()).containsExactly("topic:orders");
     }
 
+    @ParameterizedTest
+    @CsvSource({"topic, orders, true", "proof, mirror, true", "proof, repeated-copies, false"})
+    void theWaiverOfAFaultyCopyReleasesNoClientOntoItsReplacement(String type, String name, boolean isHeld) {
+        TopicOwnership.record(at("follow-groups").position(), notes);
+        pollAt("follow-groups");
+        orders.id = "second";
+        destination.createTopic("orders", BROKERS).startOffset = 500;
+        assertThat(at("stop-consumers").listObjections(proof())).isEmpty();
+
+        Waiver.save(notes, new Waiver(StepObjection.waivable(type, name, ""), "checked", "ann", now));
+
+        assertThat(at("start-consumers")
+                        .check(new RepeatedCopyProof())
+                        .filter(Outcome.Waiting.class::isInstance)
+                        .isPresent())
+                .isEqualTo(isHeld);
+        assertThat(IncompleteCopies.load(at("start-consumers").context())
+                        .repeated()
+                        .contains("orders"))
+                .isEqualTo(isHeld);
+    }
+
     @Test
     void everyGateIsClosedWhileMirrorMakerIsDownExceptInARollback() {
         mirrorProblem = Optional.of("MirrorMaker is not running");

@@ -22,6 +22,7 @@ import io.convoy.engine.kafka.guards.MirrorProof;
 import io.convoy.engine.kafka.guards.MirrorRollbackGuard;
 import io.convoy.engine.kafka.guards.NewTopicTask;
 import io.convoy.engine.kafka.guards.PlanPosition;
+import io.convoy.engine.kafka.guards.RepeatedCopyProof;
 import io.convoy.engine.kafka.guards.RepeatedCopyTask;
 import io.convoy.engine.kafka.measurements.MeasureOffsetsHandler;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
@@ -360,8 +361,11 @@ class ExistingTargetIT {
         for (int count = 0; count < 3; count++) {
             send(KafkaClusterPair.SOURCE, "shop.late");
         }
-        assertThat(move.at("stop-consumers", Direction.FORWARD).check(proof).toString())
-                .contains("has copied it again");
+        move.at("stop-consumers", Direction.FORWARD).check(proof);
+        assertThat(move.at("stop-consumers", Direction.FORWARD)
+                        .check(new RepeatedCopyProof())
+                        .toString())
+                .contains("shop.late");
 
         await().atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(1))
@@ -370,7 +374,7 @@ class ExistingTargetIT {
                     PlanPosition gate = move.at("stop-consumers", Direction.FORWARD);
                     new RepeatedCopyTask(move.connections, reconciler).advance(gate.position(), gate.context());
                     gate.check(new TopicsProof(move.connections));
-                    assertThat(gate.check(proof))
+                    assertThat(gate.check(proof).or(() -> gate.check(new RepeatedCopyProof())))
                             .as("%s", RepeatedCopies.load(move.rig.notes()))
                             .isEmpty();
                     assertThat(readTimestamps(move, "dc_to", "shop.late"))

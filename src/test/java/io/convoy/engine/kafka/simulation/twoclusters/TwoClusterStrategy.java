@@ -98,6 +98,7 @@ public abstract class TwoClusterStrategy implements Strategy {
         if (this instanceof MirrorMaker) {
             types.add("proof:mirror");
             types.add("proof:moved-offsets");
+            types.add("proof:repeated-copies");
         }
         return types;
     }
