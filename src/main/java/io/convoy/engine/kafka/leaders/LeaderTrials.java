@@ -26,7 +26,6 @@ import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -239,59 +238,18 @@ public record LeaderTrials(
 
     private void preferOldReplicas() {
         AssignmentDecision decision = loadDecision.get();
-        Map<PartitionId, List<BrokerId>> targets = new HashMap<>();
-        Map<PartitionId, List<BrokerId>> reordered = new HashMap<>();
-        listOnBothSides().forEach(partition -> {
-            Replicas replicas = partition.replicas();
-            Optional<List<BrokerId>> original =
-                    decision.from().findReplicas(partition.id()).filter(brokers -> canRestore(partition, brokers));
-            if (original.isPresent()) {
-                putOldLeaderFirst(original.get(), replicas).ifPresent(target -> targets.put(partition.id(), target));
-            } else if (replicas.inSync().containsAll(replicas.adding())) {
-                putOldLeaderFirst(replicas.assigned(), replicas)
-                        .ifPresent(target -> reordered.put(partition.id(), target));
-            }
-        });
-        if (!reordered.isEmpty()) {
-            saveDecision.accept(decision.withObserved(excludeChangedFactors(reordered, decision)));
-            targets.putAll(reordered);
-        }
-        if (!targets.isEmpty()) {
-            cluster.reassignPartitions(new Assignment(targets));
-        }
-    }
-
-    /** Leaves out the partitions whose owners have changed the replication factor, which the next planning pass must still notice. */
-    private Map<PartitionId, List<BrokerId>> excludeChangedFactors(
-            Map<PartitionId, List<BrokerId>> replicas, AssignmentDecision decision) {
         Set<BrokerId> downBrokers = Stream.concat(step.source().stream(), step.destination().stream())
                 .filter(id -> view.findBroker(id).isEmpty())
                 .map(BrokerId::new)
                 .collect(Collectors.toSet());
-        Map<PartitionId, List<BrokerId>> unchanged = new HashMap<>(replicas);
-        listOnBothSides()
-                .filter(partition -> decision.hasChangedReplicationFactor(partition, downBrokers))
-                .forEach(partition -> unchanged.remove(partition.id()));
-        return unchanged;
-    }
-
-    /** Returns whether the partition still has all original replicas, and enough of them are in sync to accept writes. */
-    private boolean canRestore(PartitionState partition, List<BrokerId> original) {
-        Replicas replicas = partition.replicas();
-        Set<BrokerId> old =
-                replicas.existing().stream().filter(broker -> !isNew(broker)).collect(Collectors.toSet());
-        return old.equals(Set.copyOf(original))
-                && original.stream().filter(replicas.inSync()::contains).count()
-                        >= partition.effectiveMinInSync(original.size());
-    }
-
-    private Optional<List<BrokerId>> putOldLeaderFirst(List<BrokerId> target, Replicas replicas) {
-        return target.stream()
-                .filter(broker -> !isNew(broker) && replicas.inSync().contains(broker))
-                .findFirst()
-                .map(leader -> Stream.concat(Stream.of(leader), target.stream())
-                        .distinct()
-                        .toList());
+        RetreatAssignment assignment =
+                RetreatAssignment.of(listOnBothSides().toList(), decision, downBrokers, broker -> !isNew(broker));
+        if (!assignment.extended().isEmpty()) {
+            saveDecision.accept(decision.withObserved(assignment.extended()));
+        }
+        if (!assignment.targets().isEmpty()) {
+            cluster.reassignPartitions(new Assignment(assignment.targets()));
+        }
     }
 
     /** Kafka changes the leader only when it drops the new replicas, for which it waits until all old ones are in sync. */
