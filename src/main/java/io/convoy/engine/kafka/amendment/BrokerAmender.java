@@ -32,8 +32,11 @@ import java.util.stream.Stream;
  * <p>A new broker id belongs to the side on which the inventory lists its address, or else to the only side with its rack.
  * A broker that is down counts as replaced if a new id has its address, if an import has removed it, or if it is the only
  * one that is down in the rack of a new id that the inventory lacks. It stays in the plan, so that it is drained and unregistered.
+ * If its id returns, as that of a static quorum's voter must, it joins its side like a new broker.
  */
 final class BrokerAmender {
+
+    private static final String REPLACED_INFIX = "-replaced-";
 
     private final PlanEditor plan;
     private final EntryEditor entry;
@@ -74,7 +77,8 @@ final class BrokerAmender {
         }
         List<LiveBroker> unknown = live.brokers().stream()
                 .filter(broker -> sides.stream()
-                        .noneMatch(side -> side.ids().contains(broker.id().value())))
+                        .flatMap(side -> side.retirement().nodes().stream())
+                        .noneMatch(node -> hasId(node, broker) && !wasReplaced(node)))
                 .toList();
         unknown.stream()
                 .filter(broker -> findSide(broker).filter(this::isAmendable).isEmpty())
@@ -96,6 +100,14 @@ final class BrokerAmender {
                                 .toList()));
     }
 
+    private static boolean hasId(PlannedNode node, LiveBroker broker) {
+        return node.number().equals(Optional.of(broker.id().value()));
+    }
+
+    private boolean wasReplaced(PlannedNode node) {
+        return node.address().isEmpty() && node.name().contains(REPLACED_INFIX) && entry.isLost(node);
+    }
+
     private boolean isAmendable(BrokerSide side) {
         Position position = plan.position();
         return side.isNew()
@@ -107,7 +119,11 @@ final class BrokerAmender {
 
     private Optional<BrokerSide> findSide(LiveBroker broker) {
         Optional<String> listed = directory.findNode(broker.host()).map(NodeDirectory.Entry::datacenter);
+        // The steps still list a returning id on its earlier side.
         List<BrokerSide> candidates = sides.stream()
+                .filter(side -> sides.stream()
+                        .noneMatch(other -> !other.equals(side)
+                                && other.ids().contains(broker.id().value())))
                 .filter(side -> listed.map(side.name()::equals).orElseGet(() -> side.retirement().nodes().stream()
                         .anyMatch(node -> broker.rack().equals(Optional.of(node.rack())))))
                 .toList();
@@ -121,7 +137,7 @@ final class BrokerAmender {
         for (PlannedNode node : side.retirement().nodes()) {
             if (isReplaced(node, side, joined)) {
                 PlannedNode gone = new PlannedNode(
-                        node.name() + "-replaced-" + node.number().orElseThrow(),
+                        node.name() + REPLACED_INFIX + node.number().orElseThrow(),
                         node.rack(),
                         Optional.empty(),
                         node.nodeSize(),
@@ -132,7 +148,7 @@ final class BrokerAmender {
                 plan.describe(
                         "Broker " + node.number().orElseThrow() + " (" + node.name() + ") of " + side.name()
                                 + " is down and counts as replaced. Convoy no longer waits for it, and does not wipe its machine.");
-            } else {
+            } else if (joined.stream().noneMatch(broker -> hasId(node, broker))) {
                 nodes.add(findLive(node)
                         .map(broker -> followAddress(node, broker))
                         .orElse(node));
@@ -145,7 +161,8 @@ final class BrokerAmender {
         updateEntry(
                 side,
                 nodes.stream()
-                        .filter(node -> node.number().filter(replaced::contains).isEmpty() && !entry.isLost(node))
+                        .filter(node -> joined.stream().anyMatch(broker -> hasId(node, broker))
+                                || (node.number().filter(replaced::contains).isEmpty() && !entry.isLost(node)))
                         .toList(),
                 isImported);
         plan.edit(RetireNodes.class, step -> step.equals(side.retirement()) ? step.withNodes(nodes) : step);

@@ -58,7 +58,14 @@ record BrokerSteps(PlanEditor plan, JoinBrokers join, List<BrokerSide> sides, Pr
         plan.edit(
                 LeaveBrokers.class,
                 step -> step.datacenter().equals(side.name())
-                        ? new LeaveBrokers(step.datacenter(), concat(step.brokers(), added), step.zookeeper())
+                        ? new LeaveBrokers(
+                                step.datacenter(),
+                                concat(
+                                        step.brokers().stream()
+                                                .filter(broker -> !ids.contains(broker.id()))
+                                                .toList(),
+                                        added),
+                                step.zookeeper())
                         : step);
         if (side.isNew()) {
             plan.edit(

@@ -4,6 +4,7 @@ import io.convoy.common.base.Actor;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.notes.LostNode;
+import io.convoy.migration.execution.replan.ReturnedBrokers;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.FailureCounters;
 import io.convoy.migration.execution.run.Position;
@@ -74,6 +75,7 @@ public class RunAmender {
         amendment.proposal().replacedBrokers().forEach((node, id) -> new LostNode(
                         node, List.of(), Optional.of(id), "Replaced, according to " + name, actor.name(), now)
                 .saveTo(notes));
+        ReturnedBrokers.listIds(from.plan(), to.plan()).forEach(id -> LostNode.recordReturn(notes, id, now));
         noteStore.save(run.id(), notes);
 
         RunState.Active next = RunState.inProgressAt(to.step(), to.direction());

@@ -149,7 +149,7 @@ public class RunOverrides {
     public void recordLostNode(RunId id, LostNode node, Actor actor) {
         Run run = lockActive(id);
         JsonNotes notes = noteStore.open(id);
-        if (LostNode.listIn(notes).stream().anyMatch(known -> known.name().equals(node.name()))) {
+        if (node.isRecordedIn(notes)) {
             return;
         }
         node.saveTo(notes);

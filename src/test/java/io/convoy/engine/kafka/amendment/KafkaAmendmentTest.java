@@ -88,6 +88,25 @@ class KafkaAmendmentTest {
     }
 
     @Test
+    void aReplacedIdCanReturnAndBeReplacedAgain() {
+        int previous = 1;
+        for (int id : List.of(9, 1, 9, 1)) {
+            brokers.remove(previous);
+            start(id, "127.21.1.1", "dc_old-r1");
+
+            run.amend();
+
+            assertThat(LostNode.listBrokerIds(run.notes)).containsExactly(previous);
+            assertThat(listWiped(run.findStep("retire-dc_old").apply()))
+                    .containsExactly("127.21.1.2", "127.21.1.3", "127.21.1.1");
+            assertThat(((MoveControllers) run.findStep("share-votes").apply()).voters())
+                    .containsExactlyInAnyOrder(2, 3, 4, 5, 6, id);
+            previous = id;
+        }
+        assertThat(LostNode.listIn(run.notes)).hasSize(4);
+    }
+
+    @Test
     void aRollbackTakesAnAddedBroker() {
         run.startRollback();
         start(9, "127.21.2.9", "dc_new-r1");

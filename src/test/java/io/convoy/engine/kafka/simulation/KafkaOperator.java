@@ -100,6 +100,8 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
                     () -> convoy.get(RunOverrides.class).waiveObjections(convoy.id(), names, "checked", OPERATOR));
         } else if (message.contains("replace a lost one under the same node.id")) {
             return restoreVoterId();
+        } else if (message.contains("remove them from the quorum")) {
+            return removeLostVoters();
         } else {
             return resetThrottles(new ResetRequest(message));
         }
@@ -114,11 +116,30 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
                     && kafka.listPartitionsOn(successor.id)
                             .noneMatch(partition -> partition.inSync.equals(Set.of(successor.id)))) {
                 kafka.deleteMachine(successor);
+                // Convoy unregisters only the brokers that an approved plan names.
+                if (convoy.position().allSteps(KafkaStep.MovePartitions.class).noneMatch(move -> move.source()
+                                .contains(successor.id))
+                        && kafka.listPartitionsOn(successor.id).findAny().isEmpty()) {
+                    kafka.registered.remove(successor.id);
+                }
                 startSuccessor(successor, id);
                 return true;
             }
         }
         return false;
+    }
+
+    /** Removes the voters that have a successor with another id, which gets the vote instead. */
+    private boolean removeLostVoters() {
+        List<Integer> replaced = kafka.quorum.lostVoters.stream()
+                .filter(id -> kafka.isResponding(id + REPLACEMENT_ID_OFFSET))
+                .toList();
+        replaced.forEach(id -> owners.request(() -> kafka.change(() -> {
+            kafka.quorum.addVoter(id + REPLACEMENT_ID_OFFSET);
+            kafka.quorum.removeVoter(id);
+            record("removes controller " + id + " from the quorum");
+        })));
+        return !replaced.isEmpty();
     }
 
     private boolean resetThrottles(ResetRequest request) {

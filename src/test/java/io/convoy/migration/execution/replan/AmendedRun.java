@@ -38,6 +38,7 @@ public final class AmendedRun {
 
     public final RunNotes notes = JsonNotes.empty();
     public Position position;
+    private int approvals;
     public Cluster entry;
 
     private final Replanner replanner;
@@ -115,11 +116,13 @@ public final class AmendedRun {
         assertThat(proposal.findContinuation(position, draft.amended().plan()).map(Position::step))
                 .as(currentName())
                 .contains(draft.amended().step());
+        Instant now = Instant.ofEpochSecond(++approvals);
+        ReturnedBrokers.listIds(position.plan(), draft.amended().plan())
+                .forEach(id -> LostNode.recordReturn(notes, id, now));
         position = draft.amended();
         entry = EntryEditor.merge(entry, new ClusterDocument(proposal.entry()).toCluster());
         draft.replacedBrokers()
-                .forEach((name, id) ->
-                        new LostNode(name, List.of(), Optional.of(id), "", "", Instant.EPOCH).saveTo(notes));
+                .forEach((name, id) -> new LostNode(name, List.of(), Optional.of(id), "", "", now).saveTo(notes));
         assertThat(draft(Optional.empty()).changes()).as(currentName()).isEmpty();
         return proposal;
     }
