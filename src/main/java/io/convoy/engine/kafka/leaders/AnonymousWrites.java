@@ -39,6 +39,15 @@ record AnonymousWrites(List<Reading> before, List<Reading> after, boolean hasDro
         return new AnonymousWrites(before, after, true);
     }
 
+    /** Returns how many records the old leader's count lacks for a rate that has regained three quarters of its drop. */
+    double measureShortfall(long records, Instant now) {
+        double rate = Throughput.of(List.of(before)).rate();
+        Throughput reduced = Throughput.of(List.of(after));
+        Reading last = before.get(before.size() - 1);
+        double seconds = (now.toEpochMilli() - last.millis()) / 1e3 - reduced.seconds();
+        return reduced.records() + (3 * rate + reduced.rate()) / 4 * seconds - (records - last.records());
+    }
+
     /** Returns by how many records the old leader's count exceeds the earlier rate. Half of the missing records may stay missing. */
     double measureSurplus(long records, Instant now) {
         double rate = Throughput.of(List.of(before)).rate();

@@ -8,6 +8,7 @@ import io.convoy.migration.execution.notes.Incident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,9 @@ record LeaderRetreat(
     /** A backlog is worth at least this time at the producer's peak rate. */
     private static final Duration MIN_BACKLOG = Duration.ofSeconds(5);
 
+    /** A busy producer whose records come at random times averages more than this share of its peak rate. */
+    private static final double STEADY_SHARE_OF_PEAK = 0.5;
+
     List<PartitionId> partitions() {
         return failed.stream().map(PartitionTrial::id).toList();
     }
@@ -45,13 +49,13 @@ record LeaderRetreat(
 
     /**
      * Returns whether the new leader was the cause. A producer also stops when it ends, turns to another partition, or pauses between
-     * bursts. It was cut off if it delivers a backlog to the old leader, or if it continues there for the second time.
+     * bursts. It was cut off if it delivers a backlog to the old leader, or if it continues there after its last trial.
      *
-     * @param suspects the clients that have stopped before
+     * @param suspects the clients whose trial was their last
      */
     boolean isConfirmed(Map<PartitionId, List<ClientPosition>> current, Set<String> suspects, Instant now) {
         return isBelowMinimum
-                || listSuspects(current).stream().anyMatch(suspect -> suspects.contains(suspect.client()))
+                || listSuspects(current, now).stream().anyMatch(suspect -> suspects.contains(suspect.client()))
                 || hasAnonymousBacklog(current, now)
                 || failed.stream().anyMatch(trial -> trial.tracks().stream()
                         .filter(track -> trial.isSilent(track, began))
@@ -60,12 +64,39 @@ record LeaderRetreat(
     }
 
     /** Lists the stopped clients that have continued under the old leaders. A topic whose rate has only dropped always has. */
-    List<TrialBatch.Suspect> listSuspects(Map<PartitionId, List<ClientPosition>> current) {
+    List<TrialBatch.Suspect> listSuspects(Map<PartitionId, List<ClientPosition>> current, Instant now) {
+        Map<String, Double> shortfalls = measureShortfalls(current, now);
         return failed.stream()
                 .flatMap(trial -> trial.listAwaited(began).stream()
                         .filter(stopped -> measureAdvance(trial, stopped, current) > 0)
-                        .map(stopped -> new TrialBatch.Suspect(stopped.name(), trial.topic(), trial.partition())))
+                        .map(stopped -> new TrialBatch.Suspect(
+                                stopped.name(),
+                                trial.topic(),
+                                trial.partition(),
+                                Optional.of(shortfalls.getOrDefault(stopped.name(), 0.0) > 0))))
                 .toList();
+    }
+
+    /** Returns how many records each stopped client lacks, under the old leaders, to count as steady. */
+    private Map<String, Double> measureShortfalls(Map<PartitionId, List<ClientPosition>> current, Instant now) {
+        double seconds = Duration.between(began, now).toMillis() / 1e3;
+        Map<String, Double> shortfalls = new HashMap<>();
+        for (PartitionTrial trial : failed) {
+            for (PartitionTrial.Track track : trial.tracks()) {
+                ClientPosition stopped = track.position();
+                if (trial.isSilent(track, began)) {
+                    double expected = STEADY_SHARE_OF_PEAK * track.peakRate().orElse(0.0) * seconds;
+                    shortfalls.merge(stopped.name(), expected - measureAdvance(trial, stopped, current), Double::sum);
+                } else if (stopped.kind() == Kind.WRITES) {
+                    trial.findDrop()
+                            .flatMap(writes -> PartitionTrial.findAnonymousRecords(
+                                            current.getOrDefault(trial.id(), List.of()))
+                                    .map(records -> writes.measureShortfall(records, now)))
+                            .ifPresent(shortfall -> shortfalls.merge(stopped.name(), shortfall, Double::sum));
+                }
+            }
+        }
+        return shortfalls;
     }
 
     private boolean isBacklog(PartitionTrial.Track track, long advance, Instant now) {

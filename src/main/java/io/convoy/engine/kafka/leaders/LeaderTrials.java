@@ -187,12 +187,12 @@ public record LeaderTrials(
                 ? Map.of()
                 : readPositions(remaining.stream().map(PartitionState::id).toList());
         boolean isConfirmed =
-                isCertain || retreat.isConfirmed(positions, loadBatch().listSuspectedClients(), context.now());
+                isCertain || retreat.isConfirmed(positions, loadBatch().listClientsOnLastTrial(), context.now());
         if (!isTimeUp && (!stuck.isEmpty() || !isConfirmed)) {
             return Outcome.waiting(retreat.describe() + ". Convoy moves the leaders back", Duration.ofSeconds(1));
         }
         if (!isConfirmed) {
-            List<TrialBatch.Suspect> suspects = retreat.listSuspects(positions);
+            List<TrialBatch.Suspect> suspects = retreat.listSuspects(positions, context.now());
             endRetreat(
                     retreat.toIncident(
                             (suspects.isEmpty()

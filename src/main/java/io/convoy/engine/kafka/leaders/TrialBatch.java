@@ -36,8 +36,17 @@ record TrialBatch(
     /** After an interruption, Kafka may elect the new leader before another baseline is complete. Earlier samples serve up to this age. */
     private static final Duration MAX_BASELINE_AGE = Duration.ofMinutes(2);
 
-    /** A client, and the partition in which it stopped. */
-    record Suspect(String client, String topic, int partition) {}
+    /**
+     * A client, and the partition in which it stopped.
+     *
+     * @param irregular whether it stayed far below its rate under the old leader too, which earns it one more trial
+     */
+    record Suspect(String client, String topic, int partition, Optional<Boolean> irregular) {
+
+        Suspect onLastTrial() {
+            return new Suspect(client, topic, partition, Optional.empty());
+        }
+    }
 
     static TrialBatch first(int newBrokers) {
         return new TrialBatch(Math.max(1, newBrokers), Instant.EPOCH, List.of(), Optional.empty(), Optional.empty());
@@ -45,18 +54,30 @@ record TrialBatch(
 
     /** Returns the batch with which the partitions of an unconfirmed retreat are tried again. */
     TrialBatch repeat(List<Suspect> added) {
+        Set<String> known = listSuspectedClients();
         return new TrialBatch(
                 size,
                 Instant.EPOCH,
                 List.of(),
                 reached,
-                Optional.of(Stream.concat(suspects.orElse(List.of()).stream(), added.stream())
+                Optional.of(Stream.concat(
+                                suspects.orElse(List.of()).stream(),
+                                added.stream()
+                                        .map(suspect ->
+                                                known.contains(suspect.client()) ? suspect.onLastTrial() : suspect))
                         .distinct()
                         .toList()));
     }
 
     Set<String> listSuspectedClients() {
         return suspects.orElse(List.of()).stream().map(Suspect::client).collect(Collectors.toSet());
+    }
+
+    Set<String> listClientsOnLastTrial() {
+        return suspects.orElse(List.of()).stream()
+                .filter(suspect -> !suspect.irregular().orElse(false))
+                .map(Suspect::client)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the partitions among these whose clients must be sampled. */

@@ -21,7 +21,7 @@ class FalseStopBenchmark {
 
     @Test
     void mostMovesSurviveBursts() {
-        assertThat(countStops(40)).isLessThanOrEqualTo(MOVES / 4);
+        assertThat(countStops(40)).isLessThanOrEqualTo(MOVES / 10);
     }
 
     private static int countStops(int burstyTopics) {

@@ -109,12 +109,23 @@ class TrialBatchTest {
         assertThat(retreat.isConfirmed(
                         resumed,
                         TrialBatch.first(1)
-                                .repeat(retreat.listSuspects(resumed))
-                                .listSuspectedClients(),
+                                .repeat(retreat.listSuspects(resumed, now))
+                                .listClientsOnLastTrial(),
                         now))
                 .isTrue();
         assertThat(retreat.isConfirmed(positionsAt(60, steady, steady, steady), Set.of(), now))
                 .isTrue();
+    }
+
+    @Test
+    void aProducerThatPausesUnderTheOldLeaderTooGetsOneMoreTrial() {
+        LongUnaryOperator steady = TrialBatchTest::advanceSteadily;
+        List<TrialBatch.Suspect> suspects = retreatOf(steady, TrialBatchTest::stopAtElection, steady)
+                .listSuspects(positionsAt(60, steady, second -> ELECTION + 5, steady), Instant.ofEpochSecond(1060));
+        TrialBatch repeated = TrialBatch.first(1).repeat(suspects);
+
+        assertThat(repeated.listClientsOnLastTrial()).isEmpty();
+        assertThat(repeated.repeat(suspects).listClientsOnLastTrial()).containsExactly("producer");
     }
 
     @Test

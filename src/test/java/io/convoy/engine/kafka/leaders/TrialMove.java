@@ -106,11 +106,11 @@ final class TrialMove {
         moving.clear();
         retreat.partitions().forEach(id -> moving.put(id, Optional.empty()));
         while (now().isBefore(retreat.began().plus(LeaderRetreat.RESUME_TIME))) {
-            if (retreat.isConfirmed(write(), batch.listSuspectedClients(), now())) {
+            if (retreat.isConfirmed(write(), batch.listClientsOnLastTrial(), now())) {
                 return true;
             }
         }
-        batch = batch.repeat(retreat.listSuspects(write()));
+        batch = batch.repeat(retreat.listSuspects(write(), now()));
         moving.clear();
         return false;
     }
