@@ -4,6 +4,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.engine.cassandra.baseline.PossibleLoss.Cause;
 import io.convoy.engine.cassandra.baseline.PossibleLoss.Urgency;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.notes.ImmutableNote;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
@@ -65,7 +66,17 @@ public final class UnprovenRanges {
             Map<String, Map<Purpose, Instant>> provenAt,
             Map<String, Instant> excusedAt,
             Map<String, Instant> copiedFrom,
-            Optional<Duration> passTime) {}
+            Optional<Duration> passTime)
+            implements ImmutableNote {
+
+        Stored {
+            losses = List.copyOf(losses);
+            provenAt = provenAt.entrySet().stream()
+                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, times -> Map.copyOf(times.getValue())));
+            excusedAt = Map.copyOf(excusedAt);
+            copiedFrom = Map.copyOf(copiedFrom);
+        }
+    }
 
     private final RunNotes notes;
     private final Instant since;

@@ -4,6 +4,7 @@ import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.model.ClientName;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.ImmutableNote;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.StepContext;
@@ -41,7 +42,8 @@ record ClientActivityLog(
         Optional<Instant> lastRequest,
         Optional<Alert> alert,
         Map<String, Instant> compared,
-        Set<String> gaps) {
+        Set<String> gaps)
+        implements ImmutableNote {
 
     /**
      * Convoy reads tables itself to compare their rows between datacenters. Once a table has had no reads for this

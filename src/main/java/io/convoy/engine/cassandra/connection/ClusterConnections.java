@@ -8,6 +8,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NodeDirectory;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,9 @@ public final class ClusterConnections implements AutoCloseable {
      */
     public <T> T readFromAnyNode(Function<CqlNode, T> read) {
         Map<Endpoint, String> failures = new LinkedHashMap<>();
-        return readFromFirstResponsive(contactPoints.listCandidates(), read, failures)
+        return readFromFirstResponsive(
+                        contactPoints.findLastResponsive().stream().toList(), read, failures)
+                .or(() -> readFromFirstResponsive(contactPoints.listCandidates(), read, failures))
                 .or(() -> readFromFirstResponsive(platformEndpoints.get(), read, failures))
                 .orElseThrow(() -> new UnreachableClusterException("No node of " + cluster.name() + " answers CQL: "
                         + (failures.isEmpty()
@@ -197,10 +200,12 @@ public final class ClusterConnections implements AutoCloseable {
         versions.keySet().retainAll(ring.keySet());
         nodeMemories.keySet().retainAll(ring.keySet());
         rangeCache.updateMembers(ring.keySet());
-        Set<Endpoint> usableEndpoints = contactPoints.listCandidates();
-        List.copyOf(sessions.keySet()).stream()
-                .filter(endpoint -> !usableEndpoints.contains(endpoint))
-                .forEach(this::closeSession);
+        Set<Endpoint> outsideRing = new HashSet<>(sessions.keySet());
+        ring.values().forEach(outsideRing::remove);
+        if (!outsideRing.isEmpty()) {
+            outsideRing.removeAll(contactPoints.listCandidates());
+            outsideRing.forEach(this::closeSession);
+        }
         List.copyOf(jmxNodes.keySet()).stream()
                 .filter(address -> !ring.containsKey(address))
                 .forEach(this::closeJmx);

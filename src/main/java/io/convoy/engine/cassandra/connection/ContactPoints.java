@@ -51,11 +51,14 @@ public final class ContactPoints {
         members.putAll(ring);
     }
 
+    Optional<Endpoint> findLastResponsive() {
+        return Optional.ofNullable(lastResponsive)
+                .filter(endpoint -> members.isEmpty() || members.containsValue(endpoint));
+    }
+
     Set<Endpoint> listCandidates() {
         Set<Endpoint> candidates = new LinkedHashSet<>();
-        Optional.ofNullable(lastResponsive)
-                .filter(endpoint -> members.isEmpty() || members.containsValue(endpoint))
-                .ifPresent(candidates::add);
+        findLastResponsive().ifPresent(candidates::add);
         candidates.addAll(members.isEmpty() ? storedMembers.get() : members.values());
         candidates.addAll(cluster.access().map(Access::contactPoints).orElse(List.of()));
         directory.entries().stream()

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,19 @@ public final class StorageService {
     private static final ObjectName GOSSIPER = toObjectName("org.apache.cassandra.net:type=Gossiper");
     private static final ObjectName SNITCH = toObjectName("org.apache.cassandra.db:type=EndpointSnitchInfo");
     private static final ObjectName RUNTIME = toObjectName("java.lang:type=Runtime");
+    private static final ObjectName PENDING_COMPACTIONS =
+            toObjectName("org.apache.cassandra.metrics:type=Compaction,name=PendingTasks");
+    private static final RequestMetricNames READS = RequestMetricNames.of("Read");
+    private static final RequestMetricNames WRITES = RequestMetricNames.of("Write");
     private static final String STRING_TYPE = String.class.getName();
+
+    private record RequestMetricNames(ObjectName latency, ObjectName totalLatency) {
+
+        static RequestMetricNames of(String scope) {
+            String prefix = "org.apache.cassandra.metrics:type=ClientRequest,scope=" + scope + ",name=";
+            return new RequestMetricNames(toObjectName(prefix + "Latency"), toObjectName(prefix + "TotalLatency"));
+        }
+    }
 
     private final JmxNode node;
 
@@ -170,23 +183,31 @@ public final class StorageService {
     }
 
     /** Returns every range of the keyspace with its replicas, in an order that depends only on the ring. */
-    @NeedsNoProof("It only reads.")
     public List<OwnedRange> readRanges(String keyspace) {
+        return readRanges(keyspace, List.of());
+    }
+
+    /** Returns the known list itself if the node still reports it, which is much cheaper than building it again. */
+    @NeedsNoProof("It only reads.")
+    List<OwnedRange> readRanges(String keyspace, List<OwnedRange> known) {
         Map<?, ?> replicas = (Map<?, ?>) invokeOperation("getRangeToEndpointMap", keyspace);
+        if (replicas.size() == known.size()
+                && known.stream().allMatch(owned -> owned.replicas()
+                        .equals(replicas.get(
+                                List.of(owned.range().left(), owned.range().right()))))) {
+            return known;
+        }
         // A large ring names each address thousands of times, so the ranges share one copy of it.
-        Map<Object, String> addresses = new HashMap<>();
-        Map<String, OwnedRange> sorted = new TreeMap<>();
+        Map<String, String> addresses = new HashMap<>();
+        List<OwnedRange> ranges = new ArrayList<>();
         replicas.forEach((tokens, nodes) -> {
-            TokenRange range = toTokenRange(toStringList(tokens));
-            sorted.put(
-                    range.toString(),
-                    new OwnedRange(
-                            range,
-                            toStringList(nodes).stream()
-                                    .map(node -> addresses.computeIfAbsent(node, String::valueOf))
-                                    .toList()));
+            List<String> shared = new ArrayList<>();
+            ((Collection<?>) nodes)
+                    .forEach(node -> shared.add(addresses.computeIfAbsent((String) node, Function.identity())));
+            ranges.add(new OwnedRange(toTokenRange(toStringList(tokens)), shared));
         });
-        return List.copyOf(sorted.values());
+        ranges.sort(Comparator.comparing(owned -> owned.range().left()));
+        return List.copyOf(ranges);
     }
 
     /** Starts streaming the given ranges from one source node. See {@link JmxNode#startOperation} for the result. */
@@ -298,33 +319,29 @@ public final class StorageService {
     }
 
     NodeLoad readLoad() {
-        ObjectName readLatency =
-                toObjectName("org.apache.cassandra.metrics:type=ClientRequest,scope=Read,name=Latency");
+
         double p99Micros =
-                ((Number) node.call(beans -> beans.getAttribute(readLatency, "99thPercentile"))).doubleValue();
+                ((Number) node.call(beans -> beans.getAttribute(READS.latency(), "99thPercentile"))).doubleValue();
         return new NodeLoad(
-                readRequestTotals("Read"),
-                readRequestTotals("Write"),
+                readRequestTotals(READS),
+                readRequestTotals(WRITES),
                 Double.isFinite(p99Micros) ? p99Micros / 1000 : 0,
-                NodeMetrics.readGauge(node, "type=Compaction,name=PendingTasks"));
+                readLong(PENDING_COMPACTIONS, "Value"));
     }
 
-    private RequestTotals readRequestTotals(String scope) {
-        return new RequestTotals(
-                readClientRequestCount(scope, "Latency"), readClientRequestCount(scope, "TotalLatency"));
+    private RequestTotals readRequestTotals(RequestMetricNames names) {
+        return new RequestTotals(readLong(names.latency(), "Count"), readLong(names.totalLatency(), "Count"));
     }
 
-    private long readClientRequestCount(String scope, String name) {
-        ObjectName metric =
-                toObjectName("org.apache.cassandra.metrics:type=ClientRequest,scope=" + scope + ",name=" + name);
-        return ((Number) node.call(beans -> beans.getAttribute(metric, "Count"))).longValue();
+    private long readLong(ObjectName metric, String attribute) {
+        return ((Number) node.call(beans -> beans.getAttribute(metric, attribute))).longValue();
     }
 
     /** Returns the size of the keyspace on this node's disks, in bytes. */
     long readLiveDiskSpace(String keyspace) {
         ObjectName metric = toObjectName(
                 "org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=LiveDiskSpaceUsed");
-        return ((Number) node.call(beans -> beans.getAttribute(metric, "Value"))).longValue();
+        return readLong(metric, "Value");
     }
 
     private Object invokeOperation(String operation, Object... arguments) {

@@ -71,12 +71,12 @@ public final class TokenRangeCache {
         }
     }
 
-    private record Size(String placement, long bytes, long readAt) {}
+    private record Size(List<String> placement, long bytes, long readAt) {}
 
     /** Clears the cache if the members' addresses have changed, because replicas are identified by address. */
     void updateMembers(Set<String> addresses) {
         if (!members.equals(addresses)) {
-            members = Set.copyOf(addresses);
+            members = new HashSet<>(addresses);
             listingsByReplication.clear();
             sizesByKeyspace.clear();
         }
@@ -91,30 +91,34 @@ public final class TokenRangeCache {
             String keyspace, Replication replication, String ringFingerprint, StorageService node) {
         long now = System.nanoTime();
         // The options of an unsupported strategy are unknown, so its keyspaces share nothing.
-        String key = ringFingerprint + replication + (replication.factors().isEmpty() ? keyspace : "");
+        String key = replication + (replication.factors().isEmpty() ? keyspace : "");
         listingsByReplication.values().removeIf(known -> !known.ringFingerprint()
                 .equals(ringFingerprint));
         Listing listing = listingsByReplication.get(key);
 
-        if (listing == null || !listing.isFresh(now)) {
-            List<OwnedRange> ranges = readRanges(keyspace, node);
+        if (listing == null || !listing.ringFingerprint().equals(ringFingerprint) || !listing.isFresh(now)) {
+            List<OwnedRange> ranges = readRanges(
+                    keyspace,
+                    node,
+                    listing == null ? List.of() : listing.value().ranges());
             listing = listing != null && listing.value().ranges().equals(ranges)
                     ? new Listing(ringFingerprint, listing.value(), listing.firstListedAt(), now)
                     : new Listing(ringFingerprint, CachedRanges.of(ranges), now, now);
             listingsByReplication.put(key, listing);
         }
+        List<String> placement = List.of(ringFingerprint, key);
         Size size = sizesByKeyspace.get(keyspace);
         if (size == null
                 || now - size.readAt() >= MIN_AGE_NANOS
-                || !size.placement().equals(key)) {
-            size = new Size(key, node.readLiveDiskSpace(keyspace), now);
+                || !size.placement().equals(placement)) {
+            size = new Size(placement, node.readLiveDiskSpace(keyspace), now);
             sizesByKeyspace.put(keyspace, size);
         }
         return listing.value().withBytes(size.bytes());
     }
 
-    private static List<OwnedRange> readRanges(String keyspace, StorageService node) {
-        List<OwnedRange> ranges = node.readRanges(keyspace);
+    private static List<OwnedRange> readRanges(String keyspace, StorageService node, List<OwnedRange> known) {
+        List<OwnedRange> ranges = node.readRanges(keyspace, known);
         if (ranges.isEmpty()) {
             // A repair or comparison of no ranges would succeed at once.
             throw new UnreachableException(node.address() + " lists no token range of " + keyspace);

@@ -1,7 +1,6 @@
 package io.convoy.engine.cassandra.model;
 
 import java.util.Comparator;
-import java.util.regex.Pattern;
 
 /** Comparators that order addresses numerically, so that 10.0.0.9 comes before 10.0.0.10. */
 public final class AddressOrder {
@@ -12,13 +11,21 @@ public final class AddressOrder {
             .thenComparing(RingMember::rack, BY_NUMBER)
             .thenComparing(RingMember::address, BY_NUMBER);
 
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final int DIGITS = 9;
 
     private AddressOrder() {}
 
     /** Pads each number in the text with zeros to nine digits, so that alphabetical order equals numerical order. */
     private static String padNumbers(String text) {
-        return NUMBER.matcher(text)
-                .replaceAll(number -> "0".repeat(Math.max(0, 9 - number.group().length())) + number.group());
+        StringBuilder padded = new StringBuilder();
+        int start = 0;
+        for (int end = 0; end <= text.length(); end++) {
+            if (end == text.length() || text.charAt(end) < '0' || text.charAt(end) > '9') {
+                padded.append("0".repeat(end == start ? 0 : Math.max(0, DIGITS - (end - start))))
+                        .append(text, start, Math.min(end + 1, text.length()));
+                start = end + 1;
+            }
+        }
+        return padded.toString();
     }
 }

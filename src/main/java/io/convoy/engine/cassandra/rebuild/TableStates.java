@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Truncations;
+import io.convoy.migration.execution.notes.ImmutableNote;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  * @param clockMillis the earliest time on the nodes' clocks at the first reading. Older truncations do not count, even
  *     if only a node that did not answer then has recorded them.
  */
-record TableStates(Map<String, TableState> tables, long clockMillis) {
+record TableStates(Map<String, TableState> tables, long clockMillis) implements ImmutableNote {
 
     /**
      * The state of one table.
@@ -96,16 +97,11 @@ record TableStates(Map<String, TableState> tables, long clockMillis) {
 
     /** Combines the tables' ids with the truncation records of at least one node. */
     static TableStates of(Map<String, String> idsByTable, Collection<NodeTruncations> nodes) {
+        Map<String, Long> latestById = new HashMap<>();
+        nodes.forEach(node -> node.millisByTableId().forEach((id, millis) -> latestById.merge(id, millis, Math::max)));
         Map<String, TableState> tables = new HashMap<>();
-        idsByTable.forEach((table, id) -> tables.put(
-                table,
-                new TableState(
-                        id,
-                        nodes.stream()
-                                .mapToLong(node -> node.millisByTableId().getOrDefault(id, 0L))
-                                .max()
-                                .orElseThrow(),
-                        false)));
+        idsByTable.forEach(
+                (table, id) -> tables.put(table, new TableState(id, latestById.getOrDefault(id, 0L), false)));
         return new TableStates(
                 tables,
                 nodes.stream().mapToLong(NodeTruncations::clockMillis).min().orElseThrow());
@@ -113,6 +109,9 @@ record TableStates(Map<String, TableState> tables, long clockMillis) {
 
     /** Lists what has happened to the tables between this reading and a later one. Creating a table is no change. */
     List<TableChange> listChanges(TableStates later) {
+        if (tables.equals(later.tables)) {
+            return List.of();
+        }
         List<TableChange> changes = new ArrayList<>();
         mergedWith(later).tables.forEach((table, after) -> classify(
                         tables.getOrDefault(table, new TableState(after.id(), 0, false)), after)
@@ -134,6 +133,9 @@ record TableStates(Map<String, TableState> tables, long clockMillis) {
 
     /** Returns the states with which the next reading is compared. They keep dropped tables and known truncations. */
     TableStates mergedWith(TableStates later) {
+        if (tables.equals(later.tables)) {
+            return this;
+        }
         Map<String, TableState> merged = new HashMap<>();
         tables.forEach((table, state) -> merged.put(table, new TableState(state.id(), state.truncatedMillis(), true)));
         later.tables.forEach((table, state) -> merged.merge(

@@ -5,7 +5,9 @@ import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.connection.UnreachableException;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,20 +16,22 @@ import java.util.Set;
 /**
  * One node's gossip view of the cluster: which nodes are up, and how much data each stores. Nodes are identified by
  * address.
+ *
+ * @param loads the sizes as Cassandra prints them
  */
-public record GossipView(Set<String> liveNodes, Map<String, ByteSize> loads) {
+public record GossipView(Set<String> liveNodes, Map<String, String> loads) {
 
     static final GossipView UNKNOWN = new GossipView(Set.of(), Map.of());
 
     public GossipView {
-        liveNodes = Set.copyOf(liveNodes);
-        loads = Map.copyOf(loads);
+        // Consecutive addresses collide in the tables of Set.copyOf and Map.copyOf.
+        liveNodes = Collections.unmodifiableSet(new HashSet<>(liveNodes));
+        loads = Collections.unmodifiableMap(new HashMap<>(loads));
     }
 
     static GossipView of(StorageService node) {
-        Map<String, ByteSize> loads = new HashMap<>();
-        node.loadByAddress().forEach((address, load) -> loads.put(address, parseSize(load)));
-        return new GossipView(Set.copyOf(node.liveNodes()), loads);
+        Map<String, String> loads = node.loadByAddress();
+        return new GossipView(new HashSet<>(node.liveNodes()), loads);
     }
 
     /** Reads the view of the first of these nodes that answers over JMX. The view is empty if none answers. */
@@ -55,7 +59,7 @@ public record GossipView(Set<String> liveNodes, Map<String, ByteSize> loads) {
     }
 
     public ByteSize loadOf(String address) {
-        return loads.getOrDefault(address, new ByteSize(0));
+        return parseSize(loads.getOrDefault(address, "0 bytes"));
     }
 
     // Parses a size as Cassandra prints it, such as "114.43 KiB" or "512 bytes".

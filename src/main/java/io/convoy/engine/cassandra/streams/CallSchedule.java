@@ -2,12 +2,15 @@ package io.convoy.engine.cassandra.streams;
 
 import io.convoy.engine.cassandra.model.TokenRange;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -117,19 +120,16 @@ public final class CallSchedule {
     }
 
     private RebuildCall buildCall(String target, KeyspaceRebuildWork keyspaceWork, double maxBytes) {
-        Map<String, List<Integer>> bySource = new TreeMap<>();
-        remainingReads(target, keyspaceWork)
-                .forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
-                        .add(range));
+        Map<String, int[]> bySource = remainingReads(target, keyspaceWork).groupBySource();
         double bytes = bySource.values().stream()
-                .flatMap(List::stream)
+                .flatMapToInt(Arrays::stream)
                 .mapToDouble(range -> keyspaceWork.keyspaceToRebuild().estimateRangeBytes(range))
                 .sum();
         CallBuilder builder =
                 new CallBuilder(keyspaceWork.keyspaceToRebuild(), Math.min(1, maxBytes / Math.max(1, bytes)), maxBytes);
         bySource.keySet().stream()
                 .sorted(Comparator.comparingDouble((String source) -> -backlogPerReader(source)))
-                .forEach(source -> builder.addSource(source, bySource.getOrDefault(source, List.of())));
+                .forEach(source -> builder.addSource(source, Objects.requireNonNull(bySource.get(source))));
         RebuildCall call = builder.toCall(target);
         recordStartedCall(call, builder.toReadSet(target));
         return call;
@@ -161,11 +161,21 @@ public final class CallSchedule {
                                     share * keyspaceWork.keyspaceToRebuild().unreplicatedBytes(),
                                     Double::sum));
                 } else {
-                    reads.forEach((range, source) -> bytesToSendBySource.merge(
-                            source, keyspaceWork.keyspaceToRebuild().estimateRangeBytes(range), Double::sum));
+                    reads.groupBySource()
+                            .forEach((source, ranges) ->
+                                    addBytesToSend(source, ranges, keyspaceWork.keyspaceToRebuild()));
                 }
             }
         }
+    }
+
+    private void addBytesToSend(String source, int[] ranges, KeyspaceToRebuild keyspace) {
+        double bytes = bytesToSendBySource.getOrDefault(source, 0.0);
+        double keyspaceBytes = keyspace.unreplicatedBytes();
+        for (int range : ranges) {
+            bytes += keyspace.defaultAssignment().shareOf(range) * keyspaceBytes;
+        }
+        bytesToSendBySource.put(source, bytes);
     }
 
     /** Collects the source nodes and token ranges of one JMX {@code rebuild} call. */
@@ -174,7 +184,7 @@ public final class CallSchedule {
         private final KeyspaceToRebuild keyspace;
         private final double fraction;
         private final double maxBytes;
-        private final Map<String, List<Integer>> rangesBySource = new TreeMap<>();
+        private final Map<String, List<Integer>> rangesBySource = new HashMap<>();
         private final Set<String> replicasOfChosenRanges = new HashSet<>();
         private double bytes;
         private int rangeCount;
@@ -191,21 +201,21 @@ public final class CallSchedule {
             this.maxBytes = maxBytes;
         }
 
-        void addSource(String source, List<Integer> candidates) {
+        void addSource(String source, int[] candidates) {
             if (replicasOfChosenRanges.contains(source)) {
                 return;
             }
             List<Integer> addedRanges = new ArrayList<>();
             double remainingBytes = ROUNDING_MARGIN
                     * fraction
-                    * candidates.stream()
+                    * Arrays.stream(candidates)
                             .mapToDouble(range -> keyspace.estimateRangeBytes(range))
                             .sum();
             for (int range : candidates) {
                 boolean fits = keyspace.estimateRangeBytes(range) <= remainingBytes || addedRanges.isEmpty();
-                if (isHeldByNoChosenSource(range)
-                        && ((fits && hasCapacityFor(range))
-                                || (addedRanges.isEmpty() && rangesBySource.size() < MIN_SOURCES_PER_CALL))) {
+                if (((fits && hasCapacityFor(range))
+                                || (addedRanges.isEmpty() && rangesBySource.size() < MIN_SOURCES_PER_CALL))
+                        && isHeldByNoChosenSource(range)) {
                     addedRanges.add(range);
                     remainingBytes -= keyspace.estimateRangeBytes(range);
                     bytes += keyspace.estimateRangeBytes(range);
@@ -224,7 +234,8 @@ public final class CallSchedule {
         }
 
         private boolean isHeldByNoChosenSource(int range) {
-            return keyspace.rangeAt(range).replicas().stream().noneMatch(rangesBySource::containsKey);
+            return Collections.disjoint(
+                    rangesBySource.keySet(), keyspace.rangeAt(range).replicas());
         }
 
         RangeReadSet toReadSet(String target) {

@@ -1,8 +1,8 @@
 package io.convoy.engine.cassandra.streams;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ final class DefaultNodeReads {
 
     static final DefaultNodeReads NONE = new DefaultNodeReads();
 
-    private final List<Integer> ranges = new ArrayList<>();
+    private int[] ranges = new int[1];
     private final List<String> sources = new ArrayList<>();
     private final Map<String, BitSet> readsBySource = new HashMap<>();
     private final Map<String, Double> sharesBySource = new HashMap<>();
@@ -28,17 +28,20 @@ final class DefaultNodeReads {
      */
     void addRead(int range, String source, double share) {
         sharesBySource.merge(source, share, Double::sum);
-        readsBySource.computeIfAbsent(source, ignored -> new BitSet()).set(ranges.size());
-        ranges.add(range);
+        readsBySource.computeIfAbsent(source, ignored -> new BitSet()).set(count());
+        if (count() == ranges.length) {
+            ranges = Arrays.copyOf(ranges, 2 * count());
+        }
+        ranges[count()] = range;
         sources.add(source);
     }
 
     int count() {
-        return ranges.size();
+        return sources.size();
     }
 
     int rangeOf(int readIndex) {
-        return ranges.get(readIndex);
+        return ranges[readIndex];
     }
 
     String sourceOf(int readIndex) {
@@ -57,13 +60,26 @@ final class DefaultNodeReads {
         return readsBySource.getOrDefault(source, new BitSet());
     }
 
+    /** Returns the ranges of those of the reads that are from this source. */
+    int[] selectRanges(String source, BitSet reads) {
+        BitSet selected = (BitSet) readsFrom(source).clone();
+        selected.and(reads);
+        int[] result = new int[selected.cardinality()];
+        int read = -1;
+        for (int index = 0; index < result.length; index++) {
+            read = selected.nextSetBit(read + 1);
+            result[index] = ranges[read];
+        }
+        return result;
+    }
+
     /**
      * Returns the first position of this token range in {@code ranges}, or a negative number if it is absent. A range
      * that is streamed from several sources occupies consecutive positions.
      */
     private int firstReadOf(int range) {
-        int index = Collections.binarySearch(ranges, range);
-        while (index > 0 && ranges.get(index - 1) == range) {
+        int index = Arrays.binarySearch(ranges, 0, count(), range);
+        while (index > 0 && ranges[index - 1] == range) {
             index--;
         }
         return index;
@@ -75,7 +91,7 @@ final class DefaultNodeReads {
      */
     int findRead(int range, String source) {
         for (int readIndex = Math.max(0, firstReadOf(range));
-                readIndex < ranges.size() && ranges.get(readIndex) == range;
+                readIndex < count() && ranges[readIndex] == range;
                 readIndex++) {
             if (sources.get(readIndex).equals(source)) {
                 return readIndex;
@@ -91,7 +107,7 @@ final class DefaultNodeReads {
      */
     void clearRange(int range, BitSet reads) {
         for (int readIndex = Math.max(0, firstReadOf(range));
-                readIndex < ranges.size() && ranges.get(readIndex) == range;
+                readIndex < count() && ranges[readIndex] == range;
                 readIndex++) {
             reads.clear(readIndex);
         }

@@ -1,10 +1,12 @@
 package io.convoy.engine.cassandra.streams;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 
 /**
  * A set of reads of one new node in one keyspace, where a read is one token range streamed from one source node.
@@ -136,6 +138,21 @@ final class RangeReadSet {
             count += ranges.cardinality();
         }
         return count;
+    }
+
+    /** Returns the range indexes by source, sorted by source. Each source's default reads come first. */
+    Map<String, int[]> groupBySource() {
+        Map<String, int[]> bySource = new TreeMap<>();
+        for (String source : defaults.sharesBySource().keySet()) {
+            if (defaults.readsFrom(source).intersects(defaultReadBits)) {
+                bySource.put(source, defaults.selectRanges(source, defaultReadBits));
+            }
+        }
+        substituteRangesBySource.forEach(
+                (source, ranges) -> bySource.merge(source, ranges.stream().toArray(), (own, added) -> IntStream.concat(
+                                Arrays.stream(own), Arrays.stream(added))
+                        .toArray()));
+        return bySource;
     }
 
     /** Passes the range index and the source of each read to the action. */

@@ -30,7 +30,7 @@ final class ComparisonEstimate {
                     .toList();
             seconds += scanned.size() * OVERHEAD_SECONDS
                     + sizes.toSingleCopy(sizes.sumBytesPerNode(keyspace, scanned), keyspace) / BYTES_PER_SECOND;
-            for (TreeComparison trees : TreeComparison.listFor(keyspace, step, scope, snapshot)) {
+            for (TreeComparison trees : TreeComparison.listFor(List.of(keyspace), step, scope, snapshot)) {
                 seconds += estimateSeconds(trees, sizes);
             }
         }

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
+import io.convoy.migration.execution.notes.ImmutableNote;
 import io.convoy.migration.execution.run.StepMemory;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,8 @@ public record ComparisonMemory(
         @JsonProperty("seen") Instant lastPolledAt,
         Optional<ComparisonScope> scope,
         Optional<Integer> openedScans,
-        Optional<Reconciliation> reconciliation) {
+        Optional<Reconciliation> reconciliation)
+        implements ImmutableNote {
 
     /**
      * Cassandra's default hint window. No hints are stored for a node that has been down for longer, so it misses

@@ -97,7 +97,8 @@ record ComparisonScope(
     }
 
     boolean isFullyCompared(String keyspace, String table) {
-        return findNodesToCompare(keyspace).isEmpty()
+        return previousStartedAt.isEmpty()
+                || fullyComparedKeyspaces.contains(keyspace)
                 || fullyComparedTables.orElse(Set.of()).contains(keyspace + "." + table);
     }
 

@@ -32,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Performs one poll of the comparison of two datacenters' data, continuing from the state that the previous poll
@@ -75,7 +76,7 @@ final class DatacenterComparison {
     /** Says whether all data is compared, or only what may have diverged since an earlier comparison. */
     private final ComparisonScope scope;
 
-    private final List<TreeComparison> treeComparisons;
+    private @Nullable List<TreeComparison> treeComparisons;
     private final Map<String, Long> reconciledRows = new ConcurrentHashMap<>();
 
     /** Unreadable parts are tried once a minute, because each attempt may scan tombstones until it fails. */
@@ -106,9 +107,7 @@ final class DatacenterComparison {
         this.openedScans = memory.openedScans().orElse(0);
         this.reconciliation = memory.reconciliation();
         this.retriesUnreadableParts = now.truncatedTo(ChronoUnit.MINUTES).isAfter(memory.lastPolledAt());
-        this.treeComparisons = existingKeyspaces().stream()
-                .flatMap(keyspace -> TreeComparison.listFor(keyspace, step, scope, snapshot).stream())
-                .toList();
+
         Set<String> downNodes = snapshot.addressesIn(datacenters());
         downNodes.removeAll(snapshot.liveNodes());
         this.downSince = memory.updateDownSince(downNodes);
@@ -158,7 +157,7 @@ final class DatacenterComparison {
         return (existing.size() == step.keyspaces().size() || snapshot.hasSchemaAgreement())
                 && areReplicasRepaired()
                 && openedScans == scope.scannedTables().orElse(Set.of()).size()
-                && treeComparisons.stream().allMatch(comparison -> comparison.isCompleteIn(trees));
+                && listTreeComparisons().stream().allMatch(comparison -> comparison.isCompleteIn(trees));
     }
 
     /**
@@ -171,6 +170,13 @@ final class DatacenterComparison {
                         && keyspace.replication().replicasIn(datacenter) == 0)
                 .map(datacenter -> keyspace.name() + ": it has no replicas in " + datacenter)
                 .toList();
+    }
+
+    private List<TreeComparison> listTreeComparisons() {
+        if (treeComparisons == null) {
+            treeComparisons = TreeComparison.listFor(existingKeyspaces(), step, scope, snapshot);
+        }
+        return treeComparisons;
     }
 
     private List<String> datacenters() {
@@ -247,7 +253,7 @@ final class DatacenterComparison {
         if (!areReplicasRepaired()) {
             return;
         }
-        Map<String, RepairLedger> ledgers = treeComparisons.stream()
+        Map<String, RepairLedger> ledgers = listTreeComparisons().stream()
                 .filter(comparison -> !comparison.isCompleteIn(trees))
                 .limit(MAX_CONCURRENT_KEYSPACES)
                 .collect(Collectors.toMap(TreeComparison::key, comparison -> comparison.createLedger(trees)));

@@ -72,12 +72,12 @@ record LedgerPlanner(
     }
 
     RepairLedger plan(List<OwnedRange> ranges, Supplier<RepairSize> size, Optional<KeyspaceRepairProgress> stored) {
-        String fingerprint = qualify(snapshot.ring().describeWithAddresses() + keyspace.replication());
+        Supplier<String> fingerprint = () -> qualify(snapshot.ring().describeWithAddresses() + keyspace.replication());
         return stored.filter(progress -> progress.coverage()
                         .map(coverage -> coverage.work().equals(describeWork()))
-                        .orElse(progress.placementFingerprint().equals(fingerprint)))
+                        .orElseGet(() -> progress.placementFingerprint().equals(fingerprint.get())))
                 .flatMap(progress -> resume(progress, ranges))
-                .orElseGet(() -> start(fingerprint, size.get(), ranges));
+                .orElseGet(() -> start(fingerprint.get(), size.get(), ranges));
     }
 
     private RepairLedger start(String fingerprint, RepairSize size, List<OwnedRange> ranges) {
@@ -137,25 +137,30 @@ record LedgerPlanner(
         if (selection.nodes().filter(Set::isEmpty).isPresent()) {
             return List.of();
         }
-        String inputs = fingerprint
-                + snapshot.ring().fingerprint()
-                + hosts.stream().map(Peer::address).toList();
-        return snapshot.commandCache()
-                .getOrCreate(new RepairCommandCache.Key(keyspace.name(), inputs, coordinators, size), () -> {
-                    UnaryOperator<String> toPosition = mapToPositions(hosts);
-                    List<RepairCommand> commands = RepairCommandPlanner.planCommands(
-                                    keyspace.name(),
-                                    ranges.stream()
-                                            .flatMap(range -> restrict(range, toPosition))
-                                            .toList(),
-                                    coordinators.stream().map(toPosition).collect(Collectors.toSet()),
-                                    size)
-                            .stream()
-                            .map(command -> command.withAddresses(position ->
-                                    hosts.get(Integer.parseInt(position)).address()))
-                            .toList();
-                    return selection.withAddressesOf(hosts).selectCommands(commands, fingerprint);
-                });
+        List<String> addresses = hosts.stream().map(Peer::address).toList();
+        String inputs = fingerprint + snapshot.ring().fingerprint() + addresses;
+        RepairCommandCache cache = snapshot.commandCache();
+        return cache.getOrCreate(new RepairCommandCache.Key(keyspace.name(), inputs, coordinators, size), () -> {
+            List<CoordinatorRanges> assignment = cache.getOrAssign(
+                    new RepairCommandCache.AssignmentKey(addresses, coordinators, batch, ranges),
+                    () -> assignCoordinators(hosts, ranges));
+            return selection
+                    .withAddressesOf(hosts)
+                    .selectCommands(RepairCommandPlanner.planCommands(keyspace.name(), assignment, size), fingerprint);
+        });
+    }
+
+    private List<CoordinatorRanges> assignCoordinators(List<Peer> hosts, List<OwnedRange> ranges) {
+        UnaryOperator<String> toPosition = mapToPositions(hosts);
+        return CoordinatorRanges.assign(
+                        ranges.stream()
+                                .flatMap(range -> restrict(range, toPosition))
+                                .toList(),
+                        coordinators.stream().map(toPosition).collect(Collectors.toSet()))
+                .stream()
+                .map(assigned -> assigned.withAddresses(
+                        position -> hosts.get(Integer.parseInt(position)).address()))
+                .toList();
     }
 
     private Stream<OwnedRange> restrict(OwnedRange owned, UnaryOperator<String> toPosition) {

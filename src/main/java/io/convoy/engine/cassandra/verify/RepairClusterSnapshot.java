@@ -14,6 +14,7 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -80,11 +81,12 @@ record RepairClusterSnapshot(
                 <= 1;
     }
 
+    /** Returns a new set, which is sorted like the ring's peers. */
     Set<String> addressesIn(Collection<String> datacenters) {
         return ring.peers().stream()
                 .filter(peer -> datacenters.contains(peer.datacenter()))
                 .map(Peer::address)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /**

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * One repair or preview of some ranges of a keyspace. Its coordinator is a replica of all of these ranges.
@@ -42,16 +40,6 @@ record RepairCommand(
     RepairCommand {
         ranges = List.copyOf(ranges);
         nodes = Set.copyOf(nodes);
-    }
-
-    RepairCommand withAddresses(UnaryOperator<String> translation) {
-        return new RepairCommand(
-                translation.apply(coordinator),
-                keyspace,
-                ranges,
-                nodes.stream().map(translation).collect(Collectors.toSet()),
-                bytesPerNode,
-                treeCount);
     }
 
     /**

@@ -1,10 +1,13 @@
 package io.convoy.engine.cassandra.verify;
 
+import io.convoy.engine.cassandra.model.OwnedRange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An LRU cache of the repair commands of keyspaces. A large ring has thousands of commands, and they are the same at
@@ -19,6 +22,8 @@ final class RepairCommandCache {
     private static final int MAX_COMMANDS = 50_000;
 
     private final Map<Key, List<RepairCommand>> commandsByKey = new LinkedHashMap<>(MAX_ENTRIES, 0.75f, true);
+    private @Nullable AssignmentKey assignedFor;
+    private List<CoordinatorRanges> assignment = List.of();
 
     /**
      * The inputs that determine a keyspace's repair commands.
@@ -26,6 +31,19 @@ final class RepairCommandCache {
      * @param placementFingerprint a digest of the ring and the keyspace's replication
      */
     record Key(String keyspace, String placementFingerprint, Set<String> coordinators, RepairSize size) {}
+
+    /** The inputs that determine which node coordinates each range. */
+    record AssignmentKey(
+            List<String> hosts, Set<String> coordinators, Optional<RingBatch> batch, List<OwnedRange> ranges) {}
+
+    /** Keeps the latest assignment, because the next keyspace usually has the same replication. */
+    synchronized List<CoordinatorRanges> getOrAssign(AssignmentKey key, Supplier<List<CoordinatorRanges>> factory) {
+        if (!key.equals(assignedFor)) {
+            assignment = factory.get();
+            assignedFor = key;
+        }
+        return assignment;
+    }
 
     synchronized List<RepairCommand> getOrCreate(Key key, Supplier<List<RepairCommand>> factory) {
         List<RepairCommand> commands = commandsByKey.computeIfAbsent(key, ignored -> factory.get());

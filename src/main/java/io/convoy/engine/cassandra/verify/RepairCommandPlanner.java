@@ -3,12 +3,8 @@ package io.convoy.engine.cassandra.verify;
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.TokenRange;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -23,7 +19,8 @@ final class RepairCommandPlanner {
     private final RepairSize size;
     private final List<RepairCommand> commands = new ArrayList<>();
     private final List<TokenRange> pendingRanges = new ArrayList<>();
-    private final Set<List<String>> pendingReplicaSets = new HashSet<>();
+    private final List<Set<String>> pendingReplicaSets = new ArrayList<>();
+    private int pendingTrees;
     private long pendingBytes;
 
     private RepairCommandPlanner(String keyspace, RepairSize size) {
@@ -38,38 +35,13 @@ final class RepairCommandPlanner {
      */
     static List<RepairCommand> planCommands(
             String keyspace, List<OwnedRange> ownedRanges, Set<String> coordinators, RepairSize size) {
-        Map<String, Integer> rangeCounts = new TreeMap<>();
-        ownedRanges.forEach(range -> adjustRangeCounts(range, coordinators, rangeCounts, 1));
-        List<OwnedRange> unassignedRanges = ownedRanges;
-        List<List<RepairCommand>> commandsByCoordinator = new ArrayList<>();
-        while (!rangeCounts.isEmpty()) {
-            String coordinator = Collections.max(rangeCounts.entrySet(), Map.Entry.comparingByValue())
-                    .getKey();
-            Map<Boolean, List<OwnedRange>> rangesByIsReplica = unassignedRanges.stream()
-                    .collect(Collectors.partitioningBy(range -> range.replicas().contains(coordinator)));
-            RepairCommandPlanner planner = new RepairCommandPlanner(keyspace, size);
-            planner.addRanges(coordinator, rangesByIsReplica.getOrDefault(true, List.of()));
-            commandsByCoordinator.add(planner.commands);
-            rangesByIsReplica
-                    .getOrDefault(true, List.of())
-                    .forEach(range -> adjustRangeCounts(range, coordinators, rangeCounts, -1));
-            unassignedRanges = rangesByIsReplica.getOrDefault(false, List.of());
-        }
-        return interleave(commandsByCoordinator);
+        return planCommands(keyspace, CoordinatorRanges.assign(ownedRanges, coordinators), size);
     }
 
-    /**
-     * Adds {@code delta} to the count of each coordinator that is a replica of this range. A node's count is the number
-     * of ranges that it could coordinate and that have no repair command yet.
-     */
-    private static void adjustRangeCounts(
-            OwnedRange range, Set<String> coordinators, Map<String, Integer> rangeCounts, int delta) {
-        for (String replica : range.replicas()) {
-            if (coordinators.contains(replica)) {
-                rangeCounts.merge(replica, delta, Integer::sum);
-                rangeCounts.remove(replica, 0);
-            }
-        }
+    static List<RepairCommand> planCommands(String keyspace, List<CoordinatorRanges> assignment, RepairSize size) {
+        return interleave(assignment.stream()
+                .map(ranges -> new RepairCommandPlanner(keyspace, size).split(ranges))
+                .toList());
     }
 
     /** Interleaves the coordinators' commands, so that consecutive commands mostly need different nodes. */
@@ -84,47 +56,42 @@ final class RepairCommandPlanner {
                 .toList();
     }
 
-    private void addRanges(String coordinator, List<OwnedRange> coordinatorRanges) {
-        Map<String, List<OwnedRange>> rangesByReplicas = new TreeMap<>();
-        coordinatorRanges.forEach(range -> rangesByReplicas
-                .computeIfAbsent(String.join(",", range.replicas()), ignored -> new ArrayList<>())
-                .add(range));
-        rangesByReplicas
-                .values()
-                .forEach(rangesOfReplicaSet -> rangesOfReplicaSet.forEach(range -> addRange(coordinator, range)));
-        finishCommand(coordinator);
+    private List<RepairCommand> split(CoordinatorRanges ranges) {
+        ranges.groups().forEach(group -> addGroup(ranges.coordinator(), group));
+        finishCommand(ranges.coordinator());
+        return commands;
     }
 
-    private void addRange(String coordinator, OwnedRange range) {
-        for (TokenRange piece : size.splitRange(range.range())) {
-            boolean isNewReplicaSet = !pendingReplicaSets.contains(range.replicas());
-            if (!pendingRanges.isEmpty()
-                    && (pendingBytes + size.estimateBytesIn(piece) > RepairSize.MAX_BYTES_PER_COMMAND
-                            || (isNewReplicaSet
-                                    && countTrees() + countTrees(range.replicas())
-                                            > RepairSize.MAX_TREES_PER_COMMAND))) {
-                finishCommand(coordinator);
+    private void addGroup(String coordinator, CoordinatorRanges.ReplicaGroup group) {
+        int trees = group.replicas().size() * Math.max(1, size.tables());
+        boolean isInCommand = false;
+        for (TokenRange range : group.ranges()) {
+            for (TokenRange piece : size.splitRange(range)) {
+                long bytes = size.estimateBytesIn(piece);
+                if (pendingBytes + bytes > RepairSize.MAX_BYTES_PER_COMMAND
+                        || (!isInCommand && pendingTrees + trees > RepairSize.MAX_TREES_PER_COMMAND)) {
+                    finishCommand(coordinator);
+                    isInCommand = false;
+                }
+                if (!isInCommand) {
+                    pendingReplicaSets.add(group.replicas());
+                    pendingTrees += trees;
+                    isInCommand = true;
+                }
+                pendingRanges.add(piece);
+                pendingBytes += bytes;
             }
-            pendingRanges.add(piece);
-            pendingReplicaSets.add(range.replicas());
-            pendingBytes += size.estimateBytesIn(piece);
         }
-    }
-
-    private int countTrees() {
-        return pendingReplicaSets.stream().mapToInt(this::countTrees).sum();
-    }
-
-    private int countTrees(List<String> replicas) {
-        return replicas.size() * Math.max(1, size.tables());
     }
 
     private void finishCommand(String coordinator) {
         if (!pendingRanges.isEmpty()) {
-            Set<String> nodes = new HashSet<>();
-            pendingReplicaSets.forEach(nodes::addAll);
-            commands.add(new RepairCommand(coordinator, keyspace, pendingRanges, nodes, pendingBytes, countTrees()));
+            Set<String> nodes = pendingReplicaSets.size() == 1
+                    ? pendingReplicaSets.get(0)
+                    : pendingReplicaSets.stream().flatMap(Set::stream).collect(Collectors.toSet());
+            commands.add(new RepairCommand(coordinator, keyspace, pendingRanges, nodes, pendingBytes, pendingTrees));
         }
+        pendingTrees = 0;
         pendingRanges.clear();
         pendingReplicaSets.clear();
         pendingBytes = 0;

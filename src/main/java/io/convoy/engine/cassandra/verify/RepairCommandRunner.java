@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -144,15 +145,13 @@ final class RepairCommandRunner {
         int freeSlots = Math.min(MAX_STARTS_PER_POLL, maxRunning - running.size());
         List<LedgerCommand> nextCommands = new ArrayList<>();
         for (RepairLedger ledger : ledgers) {
-            if (nextCommands.size() >= freeSlots) {
-                break;
-            }
-            for (int index : ledger.listStartableCommands(liveNodes)) {
-                if (nextCommands.size() < freeSlots
-                        && !failedInThisPoll.contains(new LedgerCommand(ledger, index))
-                        && loads.canAdmit(ledger.commandAt(index))) {
-                    loads.add(ledger.commandAt(index));
-                    nextCommands.add(new LedgerCommand(ledger, index));
+            PrimitiveIterator.OfInt startable =
+                    ledger.streamStartableCommands(liveNodes).iterator();
+            while (nextCommands.size() < freeSlots && startable.hasNext()) {
+                LedgerCommand entry = new LedgerCommand(ledger, startable.nextInt());
+                if (loads.canAdmit(entry.command()) && !failedInThisPoll.contains(entry)) {
+                    loads.add(entry.command());
+                    nextCommands.add(entry);
                 }
             }
         }

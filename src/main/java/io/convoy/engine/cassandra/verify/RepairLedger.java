@@ -89,13 +89,21 @@ final class RepairLedger {
 
     /** Returns the indexes of the repair commands that could start now, up to {@code MAX_STARTABLE_LISTED} of them. */
     List<Integer> listStartableCommands(Set<String> liveNodes) {
-        return IntStream.range(0, commands.size())
-                .filter(index -> !completed.get(index) && !running.containsKey(index))
-                .filter(index -> !attemptsOf(index).hasReachedLimit())
+        return streamStartableCommands(liveNodes).boxed().toList();
+    }
+
+    IntStream streamStartableCommands(Set<String> liveNodes) {
+        BitSet excluded = (BitSet) completed.clone();
+        running.keySet().forEach(excluded::set);
+        attemptsByCommand.keySet().stream()
+                .filter(index -> attemptsOf(index).hasReachedLimit())
+                .forEach(excluded::set);
+        return IntStream.iterate(
+                        excluded.nextClearBit(0),
+                        index -> index < commands.size(),
+                        index -> excluded.nextClearBit(index + 1))
                 .filter(index -> liveNodes.containsAll(commandAt(index).nodes()))
-                .limit(MAX_STARTABLE_LISTED)
-                .boxed()
-                .toList();
+                .limit(MAX_STARTABLE_LISTED);
     }
 
     /** Returns the down nodes that some incomplete command needs. */

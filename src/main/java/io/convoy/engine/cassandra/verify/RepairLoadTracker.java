@@ -67,8 +67,15 @@ final class RepairLoadTracker {
     private boolean fitsAllNodes(RepairCommand command) {
 
         // The coordinator rules out most commands, so it is checked first.
-        return hasCapacity(command.coordinator(), command)
-                && command.nodes().stream().allMatch(node -> hasCapacity(node, command));
+        if (!hasCapacity(command.coordinator(), command)) {
+            return false;
+        }
+        for (String node : command.nodes()) {
+            if (!hasCapacity(node, command)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean hasCapacity(String node, RepairCommand command) {

@@ -145,16 +145,16 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
                 .flatMap(name -> snapshot.findKeyspace(name).stream())
                 .filter(keyspace -> hasReplicasToRepair(step, keyspace)
                         && !keyspace.tables().isEmpty())
+                .filter(keyspace -> Optional.ofNullable(progress.get(keyspace.name() + KEY_SUFFIX))
+                        .filter(KeyspaceRepairProgress::isComplete)
+                        .isEmpty())
+                .findFirst()
                 .map(keyspace -> LedgerPlanner.forComparison(
                         snapshot,
                         keyspace,
                         snapshot.addressesIn(listDatacenters(step, keyspace)),
                         snapshot.addressesIn(List.of(step.datacenter())),
-                        new PartSelection(Optional.empty(), Optional.of(hostIds))))
-                .filter(planner -> Optional.ofNullable(progress.get(keyOf(planner)))
-                        .filter(KeyspaceRepairProgress::isComplete)
-                        .isEmpty())
-                .findFirst();
+                        new PartSelection(Optional.empty(), Optional.of(hostIds))));
     }
 
     /** A single new replica, as {@code system_auth} has by default, can be filled only from the old ones. */

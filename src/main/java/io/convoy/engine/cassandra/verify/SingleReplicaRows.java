@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.verify;
 
 import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.rows.ReplicaSample;
+import io.convoy.migration.execution.notes.ImmutableNote;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -21,7 +22,8 @@ import java.util.TreeMap;
  * @param samples the counts by {@code keyspace.table}
  * @param provisional the tables in which a sample without trees found no such row. They are sampled again where trees differ.
  */
-record SingleReplicaRows(Map<String, ReplicaSample> samples, Optional<Set<String>> provisional) {
+record SingleReplicaRows(Map<String, ReplicaSample> samples, Optional<Set<String>> provisional)
+        implements ImmutableNote {
 
     private static final NoteKey<SingleReplicaRows> KEY = new NoteKey<>("single-replica-rows", SingleReplicaRows.class);
     private static final int MAX_NAMED_TABLES = 5;

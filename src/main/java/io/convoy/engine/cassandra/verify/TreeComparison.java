@@ -17,21 +17,29 @@ import java.util.function.Function;
  */
 record TreeComparison(String key, LedgerPlanner planner, List<String> tables, DoubleSupplier share) {
 
-    /** Lists one for the ranges in the scope, and another if further tables are compared in full. */
     static List<TreeComparison> listFor(
-            Keyspace keyspace, VerifyDatacenter step, ComparisonScope scope, RepairClusterSnapshot snapshot) {
+            List<Keyspace> keyspaces, VerifyDatacenter step, ComparisonScope scope, RepairClusterSnapshot snapshot) {
+        Set<String> nodes = snapshot.addressesIn(List.of(step.source(), step.datacenter()));
+        Set<String> coordinators = snapshot.addressesIn(List.of(step.datacenter()));
+        return keyspaces.stream()
+                .flatMap(keyspace -> listFor(keyspace, step, scope, snapshot, nodes, coordinators).stream())
+                .toList();
+    }
+
+    /** Lists one for the ranges in the scope, and another if further tables are compared in full. */
+    private static List<TreeComparison> listFor(
+            Keyspace keyspace,
+            VerifyDatacenter step,
+            ComparisonScope scope,
+            RepairClusterSnapshot snapshot,
+            Set<String> nodes,
+            Set<String> coordinators) {
         String name = keyspace.name();
         PartSelection selection = PartSelection.of(step, Optional.of(scope), name);
         // The gate that starts stopped clients does not compare a large cluster again.
         boolean repeatsReplacedNodes = step.standstill().orElse(false);
         Function<PartSelection, LedgerPlanner> plannerFor = parts -> new LedgerPlanner(
-                snapshot,
-                keyspace,
-                snapshot.addressesIn(List.of(step.source(), step.datacenter())),
-                snapshot.addressesIn(List.of(step.datacenter())),
-                parts,
-                Optional.empty(),
-                repeatsReplacedNodes);
+                snapshot, keyspace, nodes, coordinators, parts, Optional.empty(), repeatsReplacedNodes);
         List<String> tables = RepairClusterSnapshot.tableNames(keyspace)
                 .filter(table -> !scope.isScanned(name, table))
                 .toList();

@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
  * @param step the step that last reported its backlog
  * @param unit what that step counts
  */
-public record CopyHistory(String step, CopyUnit unit, long backlog, Instant at, List<CopyPeriod> periods) {
+public record CopyHistory(String step, CopyUnit unit, long backlog, Instant at, List<CopyPeriod> periods)
+        implements ImmutableNote {
 
     private static final NoteKey<CopyHistory> KEY = new NoteKey<>("copy-history", CopyHistory.class);
     private static final Duration INTERVAL = Duration.ofMinutes(1);

@@ -45,7 +45,7 @@ public final class JsonNotes implements RunNotes {
     @Override
     public synchronized <N extends Record> Optional<N> find(NoteKey<N> key) {
         Optional<String> change = changes.get(key.text());
-        return (change != null ? change : findStored(key.text())).map(json -> read(json, key.type()));
+        return (change != null ? change : findStored(key.text())).map(json -> ParsedNotes.parse(key, json));
     }
 
     @Override
@@ -57,7 +57,9 @@ public final class JsonNotes implements RunNotes {
 
     @Override
     public synchronized <N extends Record> void put(NoteKey<N> key, N note) {
-        changes.put(key.text(), Optional.of(JsonStepMemory.write(note)));
+        String json = JsonStepMemory.write(note);
+        ParsedNotes.remember(key, json, note);
+        changes.put(key.text(), Optional.of(json));
     }
 
     @Override
