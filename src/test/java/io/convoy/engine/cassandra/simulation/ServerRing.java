@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -61,6 +60,9 @@ final class ServerRing {
 
     private final Map<String, List<Table>> tables = new TreeMap<>();
 
+    /** The placements by datacenter and replication factor. */
+    private final Map<String, Map<Integer, Placement>> placements = new HashMap<>();
+
     /** Keeps answers until what they are derived from changes. */
     static final class DerivedValues {
 
@@ -88,7 +90,7 @@ final class ServerRing {
     Server join(Server server) {
         machines.put(server.address, server);
         members.add(server);
-        forgetRing();
+        forgetRing(server);
         return server;
     }
 
@@ -96,7 +98,7 @@ final class ServerRing {
         members.remove(server);
         departed.add(server);
         server.mode = "DECOMMISSIONED";
-        forgetRing();
+        forgetRing(server);
     }
 
     void changeAddress(Server server, String address) {
@@ -106,7 +108,8 @@ final class ServerRing {
         forgetAddresses();
     }
 
-    private void forgetRing() {
+    private void forgetRing(Server changed) {
+        placements.remove(changed.datacenter);
         placementVersion++;
         byRing.values.clear();
         forgetAddresses();
@@ -201,14 +204,7 @@ final class ServerRing {
     /** Returns the share of a keyspace's data that a node owns. */
     double shareOf(Server server, String keyspace) {
         int factor = replicationOf(keyspace).replicasIn(server.datacenter);
-        return byRing.get(List.of("shares", server.datacenter, factor), () -> {
-                    Map<Server, Double> shares = new HashMap<>();
-                    NavigableMap<Long, List<Server>> placement = placeReplicas(server.datacenter, factor);
-                    placement.forEach((token, replicas) -> replicas.forEach(replica ->
-                            shares.merge(replica, spanTo(token, placement).share(), Double::sum)));
-                    return shares;
-                })
-                .getOrDefault(server, 0.0);
+        return placeReplicas(server.datacenter, factor).shareOf(server);
     }
 
     static Span spanTo(long token, NavigableMap<Long, ?> ring) {
@@ -216,11 +212,7 @@ final class ServerRing {
     }
 
     NavigableMap<Long, Server> listOwners() {
-        return byRing.get("owners", () -> {
-            NavigableMap<Long, Server> owners = new TreeMap<>();
-            members.forEach(server -> server.tokens.forEach(token -> owners.put(Long.valueOf(token), server)));
-            return owners;
-        });
+        return byRing.get("owners", () -> Placement.indexByToken(members));
     }
 
     int quorumOf(SampleRow row, String datacenter) {
@@ -232,48 +224,22 @@ final class ServerRing {
     }
 
     List<Server> listReplicas(String keyspace, long token) {
-        Map<Long, List<Server>> byToken = byRing.get(replicationOf(keyspace), HashMap::new);
-        return byToken.computeIfAbsent(
-                token,
-                key -> List.copyOf(listReplicas(
-                        keyspace, token, replicationOf(keyspace).factors().keySet())));
+        return listReplicas(keyspace, token, replicationOf(keyspace).factors().keySet());
     }
 
     List<Server> listReplicas(String keyspace, long token, Collection<String> datacenters) {
         List<Server> replicas = new ArrayList<>();
+        Replication replication = replicationOf(keyspace);
         for (String datacenter : datacenters) {
-            NavigableMap<Long, List<Server>> placement =
-                    placeReplicas(datacenter, replicationOf(keyspace).replicasIn(datacenter));
-            if (!placement.isEmpty()) {
-                replicas.addAll(Objects.requireNonNullElse(placement.ceilingEntry(token), placement.firstEntry())
-                        .getValue());
-            }
+            replicas.addAll(placeReplicas(datacenter, replication.replicasIn(datacenter))
+                    .listReplicas(token));
         }
         return replicas;
     }
 
-    /** Follows NetworkTopologyStrategy: the next nodes on the ring, with as few repeated racks as possible. */
-    private NavigableMap<Long, List<Server>> placeReplicas(String datacenter, int factor) {
-        return byRing.get(List.of(datacenter, factor), () -> {
-            List<Server> servers = listMembers(datacenter);
-            long racks = servers.stream().map(server -> server.rack).distinct().count();
-            List<Map.Entry<Long, Server>> owners = listOwners().entrySet().stream()
-                    .filter(owner -> owner.getValue().datacenter.equals(datacenter))
-                    .toList();
-            NavigableMap<Long, List<Server>> placement = new TreeMap<>();
-            for (int first = 0; first < owners.size(); first++) {
-                List<Server> replicas = new ArrayList<>();
-                Set<String> usedRacks = new HashSet<>();
-                long repeats = factor - racks;
-                for (int next = first; replicas.size() < Math.min(factor, servers.size()); next++) {
-                    Server server = owners.get(next % owners.size()).getValue();
-                    if (!replicas.contains(server) && (usedRacks.add(server.rack) || repeats-- > 0)) {
-                        replicas.add(server);
-                    }
-                }
-                placement.put(owners.get(first).getKey(), replicas);
-            }
-            return placement;
-        });
+    private Placement placeReplicas(String datacenter, int factor) {
+        return placements
+                .computeIfAbsent(datacenter, key -> new HashMap<>())
+                .computeIfAbsent(factor, key -> new Placement(listMembers(datacenter), factor));
     }
 }

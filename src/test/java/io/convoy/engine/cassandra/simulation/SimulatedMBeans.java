@@ -6,8 +6,11 @@ import io.convoy.simulation.VirtualTime;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -28,6 +31,22 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
     private static final Duration DECOMMISSION_TIME = Duration.ofSeconds(60);
     private static final double CHECKSUM_BYTES_PER_SECOND = 128 << 20;
     private static final List<String> STORAGE_METRICS = List.of("CasPrepareLatency", "LiveDiskSpaceUsed");
+    private static final List<String> USED_SCOPES = List.of("Read", "Write", "Read-LOCAL_QUORUM", "Write-LOCAL_QUORUM");
+    private static final Map<ObjectName, MetricName> METRIC_NAMES = new HashMap<>();
+    private static final Map<ObjectName, Map<String, Optional<ObjectName>>> MATCHES = new HashMap<>();
+
+    /** The properties of a metric. An {@link ObjectName} is slow to return them. */
+    private record MetricName(String type, String name, String scope, String keyspace, String properties) {
+
+        static MetricName parse(ObjectName metric) {
+            return new MetricName(
+                    metric.getKeyProperty("type"),
+                    metric.getKeyProperty("name"),
+                    metric.getKeyProperty("scope"),
+                    metric.getKeyProperty("keyspace"),
+                    metric.getKeyPropertyListString());
+        }
+    }
 
     @Override
     public @Nullable Object answer(String method, Object[] arguments) throws IOException {
@@ -145,9 +164,10 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
     }
 
     private long readMetric(Server server, ObjectName metric) {
-        String name = metric.getKeyProperty("name");
-        String scope = metric.getKeyProperty("scope");
-        String keyspace = metric.getKeyProperty("keyspace");
+        MetricName parsed = METRIC_NAMES.computeIfAbsent(metric, MetricName::parse);
+        String name = parsed.name();
+        String scope = parsed.scope();
+        String keyspace = parsed.keyspace();
         if (keyspace != null && STORAGE_METRICS.contains(name)) {
             Stream<ServerRing.Table> tables = cluster.ring.listTables(keyspace).stream()
                     .filter(table -> scope == null || scope.equals(table.name()));
@@ -164,14 +184,13 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                     .filter(row -> row.cells.containsKey(server))
                     .count();
         }
-        if (metric.getKeyProperty("type").equals("ClientRequest")) {
-            boolean isUsed = List.of("Read", "Write", "Read-LOCAL_QUORUM", "Write-LOCAL_QUORUM")
-                            .contains(scope)
+        if (parsed.type().equals("ClientRequest")) {
+            boolean isUsed = USED_SCOPES.contains(scope)
                     || (scope.equals("CASWrite")
                             && cluster.listUserTables().stream().anyMatch(ServerRing.Table::hasTransactions));
             return isUsed ? server.countRequests() * (name.equals("TotalLatency") ? 1_000 : 1) : 0;
         }
-        return server.counters.getOrDefault(metric.getKeyPropertyListString(), 0L);
+        return server.counters.getOrDefault(parsed.properties(), 0L);
     }
 
     private Set<ObjectName> listMetrics(Server server, ObjectName pattern) {
@@ -198,8 +217,12 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
     }
 
     private static Set<ObjectName> select(Stream<String> metrics, ObjectName pattern) {
-        return metrics.map(metric -> StorageService.toObjectName(METRICS + metric))
-                .filter(pattern::apply)
+        Map<String, Optional<ObjectName>> matches = MATCHES.computeIfAbsent(pattern, key -> new HashMap<>());
+        return metrics.map(metric ->
+                        matches.computeIfAbsent(metric, key -> Optional.of(StorageService.toObjectName(METRICS + key))
+                                .filter(pattern::apply)))
+                .filter(Optional::isPresent)
+                .map(Optional::get)
                 .collect(Collectors.toSet());
     }
 
@@ -254,14 +277,19 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
 
     private Map<List<String>, List<String>> listRanges(String keyspace) {
         ServerRing ring = cluster.ring;
-        return ring.byAddresses.get(ring.replicationOf(keyspace), () -> ring.listOwners().keySet().stream()
-                .collect(Collectors.toMap(
-                        token -> List.of(
-                                String.valueOf(ServerRing.spanTo(token, ring.listOwners())
-                                        .left()),
-                                token.toString()),
-                        token -> ring.listReplicas(keyspace, token).stream()
+        return ring.byAddresses.get(ring.replicationOf(keyspace), () -> {
+            Map<List<String>, List<String>> ranges = new LinkedHashMap<>();
+            String left = ring.listOwners().lastKey().toString();
+            for (long token : ring.listOwners().keySet()) {
+                String right = Long.toString(token);
+                ranges.put(
+                        List.of(left, right),
+                        ring.listReplicas(keyspace, token).stream()
                                 .map(Server::toString)
-                                .toList())));
+                                .toList());
+                left = right;
+            }
+            return ranges;
+        });
     }
 }

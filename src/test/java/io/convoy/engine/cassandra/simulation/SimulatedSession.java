@@ -11,6 +11,7 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.google.common.base.Suppliers;
 import io.convoy.Stubs;
 import io.convoy.migration.plan.model.Replication;
 import io.convoy.simulation.VirtualTime;
@@ -108,7 +109,10 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
         }
         boolean isStable = query.table().equals("system.peers_v2")
                 || query.table().equals("system_views.settings")
-                || (query.table().equals("system.local") && query.columns().contains("tokens"));
+                || (query.table().equals("system.local")
+                        && !text.contains("now")
+                        && !text.contains("truncated_at")
+                        && !text.contains("*"));
         return (isStable ? cluster.ring.bySchema.get(List.of(text, server), read) : read.get())
                 .getOrDefault(keys, List.of());
     }
@@ -139,8 +143,9 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
     }
 
     private static Row toRow(List<String> selected, Map<String, Object> columns) {
+        Supplier<ColumnDefinitions> definitions = Suppliers.memoize(() -> describeColumns(columns.keySet()));
         return Stubs.create(Row.class, (method, arguments) -> switch (method) {
-            case "getColumnDefinitions" -> describeColumns(columns.keySet());
+            case "getColumnDefinitions" -> definitions.get();
             case "isNull" -> !columns.containsKey((String) arguments[0]);
             default -> columns.get(arguments[0] instanceof Integer index ? selected.get(index) : (String) arguments[0]);
         });
