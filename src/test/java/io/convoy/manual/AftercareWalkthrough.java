@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.assertj.core.api.SoftAssertions;
 
-/** Follows {@code docs/guides/controls.md} before the move of {@code orders}, and {@code docs/guides/aftercare.md} after it. */
+/** Follows {@code docs/guides/program.md} before the move of {@code orders}, and {@code docs/guides/aftercare.md} after it. */
 final class AftercareWalkthrough implements AutoCloseable {
 
     private static final String AFTERCARE = "/clusters/orders/aftercare";

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows {@code docs/operations/identity-walkthrough.md} with Keycloak, MinIO, Chromium and two instances, and checks the
+ * Follows {@code docs/examples/identity/README.md} with Keycloak, MinIO, Chromium and two instances, and checks the
  * claims of {@code docs/operations/identity.md} on the way. Keycloak is addressed as {@code localhost} and Convoy as {@code 127.0.0.1}, which a browser treats
  * as two sites.
  */
@@ -85,7 +85,7 @@ class IdentityPageIT {
             exportVariables(Map.of(
                     "CONVOY_CONTEXTS", shell.root().resolve("contexts.json").toString()));
             shell.run(shell.localize("export PATH=/opt/convoy:$PATH"));
-            Walkthrough page = shell.followPage("docs/operations/identity-walkthrough.md", "Steps");
+            Walkthrough page = shell.followPage("docs/examples/identity/README.md", "Steps");
             ConsoleUser user = new ConsoleUser(browser);
 
             String group = JSON.readTree(page.runThrough("curl --silent --fail --oauth2-bearer"))

@@ -11,10 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 
-/** Follows {@code docs/guides/old-data.md} after the move of {@code orders}, on the old nodes that were not lost. */
+/** Follows {@code docs/guides/aftercare.md} after the move of {@code orders}, on the old nodes that were not lost. */
 record OldDataWalkthrough(OperatorShell shell, SoftAssertions softly, List<String> oldNodes) {
 
-    private static final String PAGE = "docs/guides/old-data.md";
+    private static final String PAGE = "docs/guides/aftercare.md";
 
     void recoverTable(String nodeAndDatacenter, List<String> ids) {
         String readRows = ShopClients.SHOP_SCRIPT + "recovered " + nodeAndDatacenter;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Writes orders into a directory, in the layout that {@code docs/guides/provisioning.md} describes. An order specifies one
+ * Writes orders into a directory, in the layout that {@code docs/reference/node-settings.md} describes. An order specifies one
  * node to be provisioned, including its configuration files. Each node's folder holds the files of the plan step that
  * starts the node. The files of any other step go into a subfolder named after that step.
  */

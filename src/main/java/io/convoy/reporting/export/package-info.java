@@ -1,4 +1,4 @@
-/** Ships the audit record and the run logs to stores outside Convoy. See {@code docs/operations/export.md}. */
+/** Ships the audit record and the run logs to stores outside Convoy. See {@code docs/guides/audit-verification.md}. */
 @NullMarked
 package io.convoy.reporting.export;
 

@@ -18,7 +18,8 @@ class ApplicationsReaderTest {
 
     @Test
     void theManualsSampleSurvivesBeingWrittenAsYamlAndAsJson() throws IOException {
-        String sample = Files.readString(Path.of("docs/guides/applications.md")).split("```(yaml)?", -1)[1];
+        String sample = Files.readString(Path.of("docs/guides/applications.md"))
+                .replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
         List<Application> applications = ApplicationsReader.read(sample);
 
         assertThat(applications)

@@ -24,7 +24,7 @@ class ControlFileReaderTest {
 
     @Test
     void theManualsYamlAndItsSpreadsheetSayTheSame() throws IOException {
-        String yaml = Files.readString(Path.of("docs/guides/controls.md"))
+        String yaml = Files.readString(Path.of("docs/guides/program.md"))
                 .replaceFirst("(?s).*title=\"controls.yaml\"\n(.*?)```.*", "$1");
         String csv = """
         \uFEFFID;Title;Owner;Due;Required by;Before;Comment\r

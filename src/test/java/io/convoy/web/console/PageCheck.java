@@ -12,7 +12,7 @@ import org.assertj.core.api.SoftAssertions;
 
 /**
  * Checks the accessibility of pages with axe, in every colour scheme and at a phone's width. It also takes the
- * screenshots for {@code docs/guides/console.md}.
+ * screenshots for the manual.
  */
 public final class PageCheck {
 

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Tests whether an external provisioning program follows the protocol in {@code docs/guides/provisioning.md}, and reports one
+ * Tests whether an external provisioning program follows the protocol in {@code docs/reference/protocols.md}, and reports one
  * line for each rule tested. It stops at the first broken rule.
  *
  * <p>The program is called with a verb and an order, which is the JSON description of one node. {@code look} queries

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Calls an external provisioning program as {@code PROGRAM VERB}. The program reads the node's description as JSON from
- * standard input and prints the node's state to standard output. {@code docs/guides/provisioning.md} describes the protocol.
+ * standard input and prints the node's state to standard output. {@code docs/reference/protocols.md} describes the protocol.
  *
  * <p>The node's description is called its order. The verb is {@code look} (query the state), {@code provide} (create or
  * start), {@code stop} or {@code retire} (delete).

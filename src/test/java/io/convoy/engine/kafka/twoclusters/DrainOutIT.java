@@ -240,7 +240,7 @@ class DrainOutIT {
         assertThat(report).isEqualTo(new PairWitness.Report(report.acknowledged(), 0, 0, 0, 0, 0, 0));
     }
 
-    /** Follows "Recover a topic" of {@code docs/guides/old-data.md}, with the destination as the scratch cluster. */
+    /** Follows "Recover a topic" of {@code docs/guides/aftercare.md}, with the destination as the scratch cluster. */
     @Test
     @Order(12)
     void aTopicIsReadBackFromTheFilesOfAStoppedBroker() throws Exception {
