@@ -58,7 +58,7 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
 
     @Override
     public boolean isNeededAt(Position position) {
-        return SchemaWindows.mayHoldFreeze(position);
+        return SchemaWindows.mayHoldFreeze(position) || SchemaWindows.isReturningToFreeze(position);
     }
 
     @Override
@@ -70,7 +70,11 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
 
     @Override
     public void releaseIfUnused(Cluster cluster, SchemaFreeze freeze, Position position) {
-        idleRunGaps.releaseIfIdle(cluster, freeze.run(), position);
+        if (!SchemaWindows.isReturningToFreeze(position)) {
+            idleRunGaps.releaseIfIdle(cluster, freeze.run(), position);
+        } else if (!freezes.readStreamActivity(cluster).mayStream()) {
+            reconciler.releaseAbandoned(cluster, freeze);
+        }
     }
 
     @Override

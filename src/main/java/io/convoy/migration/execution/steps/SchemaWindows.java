@@ -42,6 +42,16 @@ final class SchemaWindows {
                         .anyMatch(step -> step.traits().has(Flag.FREEZES_SCHEMA));
     }
 
+    /**
+     * Returns whether a rollback has yet to reach the steps under a freeze. It begins at the furthest step, so it may have
+     * interrupted a copy that an amendment has put before that step.
+     */
+    static boolean isReturningToFreeze(Position position) {
+        return position.direction() == Direction.BACK
+                && !mayHoldFreeze(position)
+                && position.plan().outline().hasBefore(Flag.FREEZES_SCHEMA, position.step());
+    }
+
     /** Returns the longest freeze, if the current step states one. */
     static Optional<Duration> findLongestFreeze(Position position) {
 
