@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.clients.ActiveGroups;
 import io.convoy.engine.kafka.clients.ClientNames;
 import io.convoy.engine.kafka.clients.GroupMemberReader;
 import io.convoy.engine.kafka.connection.LiveCluster;
+import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.Assignment;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.KafkaView;
@@ -26,6 +27,8 @@ import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +43,7 @@ import java.util.stream.Stream;
  * Watches the clients of each partition whose leadership moves, in one poll of a reassignment.
  *
  * <ol>
- * <li>While a partition is copied, its producers and groups are sampled.
+ * <li>While a partition is copied, its producers and groups are sampled. For {@link UpcomingPartitions}, that begins earlier.
  * <li>After the election, it keeps its old replicas until every busy client has advanced under that broker.
  * <li>If one has not, all partitions on trial get their original replicas back. That discards their copies. A partition with too few old replicas in sync keeps its copies, and only gets an old leader.
  * </ol>
@@ -48,6 +51,7 @@ import java.util.stream.Stream;
  * <p>Kafka's internal topics are not watched. They move last, after the clients have used the new brokers.
  *
  * @param view a snapshot with at least the moving topics
+ * @param isFullScan whether the snapshot also has the partitions that have not begun to move
  * @param loadDecision supplies each partition's replicas from before the move
  */
 public record LeaderTrials(
@@ -55,12 +59,15 @@ public record LeaderTrials(
         StepContext context,
         LiveCluster cluster,
         KafkaView view,
+        boolean isFullScan,
         Supplier<AssignmentDecision> loadDecision,
         Consumer<AssignmentDecision> saveDecision) {
 
     private static final NoteKey<TrialBatch> BATCH_NOTE = new NoteKey<>("leader-trials/batch", TrialBatch.class);
     private static final NoteKey<LeaderRetreat> RETREAT_NOTE =
             new NoteKey<>("leader-trials/retreat", LeaderRetreat.class);
+    private static final NoteKey<UpcomingPartitions> UPCOMING_NOTE =
+            new NoteKey<>("leader-trials/upcoming", UpcomingPartitions.class);
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(2);
 
     /**
@@ -87,6 +94,7 @@ public record LeaderTrials(
             return Optional.empty();
         }
         Map<PartitionId, Optional<BrokerId>> partitions = new TreeMap<>();
+        listUpcoming(batch, now).forEach(id -> partitions.put(id, Optional.empty()));
         listOnBothSides()
                 .forEach(partition -> partitions.put(
                         partition.id(), partition.replicas().leader().filter(this::isNew)));
@@ -99,13 +107,60 @@ public record LeaderTrials(
     }
 
     public ReassignmentScheduler.Holds findHolds() {
+        TrialBatch batch = loadBatch();
         ReassignmentScheduler.Holds holds =
-                loadBatch().toHolds(listOnBothSides().map(PartitionState::id).toList());
+                batch.toHolds(listOnBothSides().map(PartitionState::id).toList());
         if (!context.windDown().isRequested()) {
-            return holds;
+            return new ReassignmentScheduler.Holds(
+                    holds.starts(),
+                    holds.elections(),
+                    holds.finishes(),
+                    false,
+                    loadUpcoming().isNeeded() ? Optional.of(batch.listSampled()) : Optional.empty());
         }
         return new ReassignmentScheduler.Holds(
-                0, context.windDown().isForPause() ? holds.finishes() : holds.elections(), holds.finishes(), true);
+                0,
+                context.windDown().isForPause() ? holds.finishes() : holds.elections(),
+                holds.finishes(),
+                true,
+                Optional.empty());
+    }
+
+    /** Records which partitions the next samples must include, and returns whether one of them still lacks its baseline. */
+    public boolean watchUpcoming(ReassignmentScheduler scheduler) {
+        TrialBatch batch = loadBatch();
+        UpcomingPartitions stored = loadUpcoming();
+        UpcomingPartitions upcoming = stored.update(scheduler, batch.sampledAt());
+        if (!upcoming.equals(stored)) {
+            context.notes().put(UPCOMING_NOTE, upcoming);
+        }
+        return !batch.listSampled().containsAll(upcoming.partitions());
+    }
+
+    /** An offline or deleted partition fails the poll. The full scan that follows leaves it out. */
+    private Set<PartitionId> listUpcoming(TrialBatch batch, Instant now) {
+        Set<PartitionId> upcoming = new HashSet<>(loadUpcoming().listCurrent(now));
+        // A partition whose copy was reverted begins a new trial.
+        upcoming.removeAll(batch.listElected());
+        return isFullScan
+                ? view.partitions().stream()
+                        .filter(partition -> partition.replicas().leader().isPresent())
+                        .map(PartitionState::id)
+                        .filter(upcoming::contains)
+                        .collect(Collectors.toSet())
+                : upcoming;
+    }
+
+    private UpcomingPartitions loadUpcoming() {
+        return context.notes().find(UPCOMING_NOTE).orElseGet(() -> {
+            BrokerId broker = view.brokers().stream()
+                    .map(KafkaView.LiveBroker::id)
+                    .min(Comparator.comparing(this::isNew))
+                    .orElseThrow(() -> new UnreachableKafkaException("The cluster reports no brokers"));
+            UpcomingPartitions first = UpcomingPartitions.begin(cluster.readBrokerConfig(broker));
+            context.notes().put(UPCOMING_NOTE, first);
+            return first;
+        });
     }
 
     /** Lists the ids of the producers that have passed a trial. */

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The partitions that have replicas on both sides, and whose clients are being watched. It performs no I/O.
+ * The partitions that have replicas on both sides or soon will, and whose clients are being watched. It performs no I/O.
  *
  * @param size how many partitions may be on trial at a time. It starts with one for each new broker, and quadruples with each batch that passes.
  * @param suspects the producers that have stopped once, possibly by chance, in a partition that has not passed since
@@ -94,7 +94,7 @@ record TrialBatch(
     /**
      * Returns the batch after another sample.
      *
-     * @param partitions the partitions with replicas on both sides, each with its leader if that is a new broker
+     * @param partitions the watched partitions, each with its leader if that is a new broker
      */
     TrialBatch addSample(
             Map<PartitionId, Optional<BrokerId>> partitions,
@@ -141,6 +141,21 @@ record TrialBatch(
                 suspects.map(all -> all.stream()
                         .filter(suspect -> !passed.contains(new PartitionId(suspect.topic(), suspect.partition())))
                         .toList()));
+    }
+
+    /** Idle partitions need the whole baseline too, because they would otherwise fill the first, small batches. */
+    Set<PartitionId> listSampled() {
+        return trials.stream()
+                .filter(trial -> !sampledAt.isBefore(trial.since().plus(PartitionTrial.BASELINE)))
+                .map(PartitionTrial::id)
+                .collect(Collectors.toSet());
+    }
+
+    Set<PartitionId> listElected() {
+        return trials.stream()
+                .filter(trial -> trial.stage() != Stage.BEFORE_ELECTION)
+                .map(PartitionTrial::id)
+                .collect(Collectors.toSet());
     }
 
     List<PartitionTrial> listOverdue() {

@@ -21,11 +21,11 @@ import io.convoy.engine.kafka.reassignment.ReassignmentOptions;
 import io.convoy.engine.kafka.reassignment.ReassignmentPlan;
 import io.convoy.engine.kafka.reassignment.ReassignmentPlanner;
 import io.convoy.engine.kafka.reassignment.ReassignmentRequest;
-import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
 import io.convoy.engine.kafka.throttle.ThrottleManager;
 import io.convoy.migration.execution.notes.CopyHistory;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
@@ -145,6 +145,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                     context,
                     memory,
                     cachedView,
+                    /* isFullScan= */ false,
                     isWatched,
                     poll -> advanceReassignment(tracked.get(), poll, List.of()));
         }
@@ -166,6 +167,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                 context,
                 memory,
                 scan.selectPartitions(stepMemory),
+                /* isFullScan= */ true,
                 isWatched,
                 poll -> planAndAdvance(poll, missingBrokers, scan)));
         if (outcome instanceof Outcome.Done done) {
@@ -211,6 +213,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
             StepContext context,
             StepMemory<ReassignmentMemory> memory,
             KafkaView view,
+            boolean isFullScan,
             boolean isWatched,
             Function<ReassignmentPoll, Outcome> action) {
         ReassignmentMemory stepMemory = memory.get().orElse(ReassignmentMemory.EMPTY);
@@ -231,18 +234,13 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                         context,
                         liveCluster,
                         view,
+                        isFullScan,
                         () -> decisions.load(context.run()),
                         decision -> decisions.save(context.run(), decision)))
                 : Optional.empty();
         Outcome outcome = trials.flatMap(watched -> watched.supervise(clock.instant()))
-                .orElseGet(() -> action.apply(new ReassignmentPoll(
-                        step,
-                        context,
-                        liveCluster,
-                        view,
-                        throttleManager,
-                        memory,
-                        trials.map(LeaderTrials::findHolds).orElse(ReassignmentScheduler.Holds.NONE))));
+                .orElseGet(() -> action.apply(
+                        new ReassignmentPoll(step, context, liveCluster, view, throttleManager, memory, trials)));
         return new ProducerImpactReport(step.batch(), concurrency, latency.failure()).addTo(outcome);
     }
 
@@ -303,7 +301,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     private Outcome advanceReassignment(
             TrackedReassignment reassignment, ReassignmentPoll poll, List<MigrationBlocker> fullDiskBlockers) {
         List<ReassignmentOperation> operations = reassignment.nextOperations(
-                poll.memory(), poll.holds(), poll.context().now());
+                poll.memory(), poll.findHolds(), poll.context().now());
         if (!fullDiskBlockers.isEmpty()
                 && new FullDiskCheck(poll.step(), poll.view()).wouldCopyToFullDisk(operations)) {
             return poll.toBlockedOutcome(fullDiskBlockers);
@@ -315,13 +313,13 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         }
         trackedReassignments.put(poll.context().run(), reassignment);
         poll.context().recordBacklog(reassignment.remainingBytes(), CopyHistory.CopyUnit.BYTES);
+        boolean awaitsSamples = poll.trials().map(reassignment::watchUpcoming).orElse(false);
+        Progress progress = reassignment.updateProgress(
+                poll.memory(), poll.liveCluster(), poll.context().now());
         return poll.withView(reassignment.movingTopicsView())
                 .startOperations(
                         operations,
-                        reassignment.updateProgress(
-                                poll.memory(),
-                                poll.liveCluster(),
-                                poll.context().now()));
+                        awaitsSamples ? progress.appendDetail("samples the clients of the next partitions") : progress);
     }
 
     /**

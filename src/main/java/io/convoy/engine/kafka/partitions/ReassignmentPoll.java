@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.acls.AclReader;
 import io.convoy.engine.kafka.acls.LoginRights;
 import io.convoy.engine.kafka.acls.TopicVisibility;
 import io.convoy.engine.kafka.connection.LiveCluster;
+import io.convoy.engine.kafka.leaders.LeaderTrials;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
  *
  * @param view the snapshot of the cluster that this poll works from
  * @param memory the state that the step keeps between polls
- * @param holds what waits until the clients of the moving partitions have been observed
+ * @param trials present if the clients of the moving partitions are watched
  */
 record ReassignmentPoll(
         MovePartitions step,
@@ -53,7 +54,7 @@ record ReassignmentPoll(
         KafkaView view,
         ThrottleManager throttleManager,
         StepMemory<ReassignmentMemory> memory,
-        ReassignmentScheduler.Holds holds) {
+        Optional<LeaderTrials> trials) {
 
     /**
      * The delay between polls while replicas are being copied. It is short because copying a few partitions often takes
@@ -70,7 +71,11 @@ record ReassignmentPoll(
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
     ReassignmentPoll withView(KafkaView newView) {
-        return new ReassignmentPoll(step, context, liveCluster, newView, throttleManager, memory, holds);
+        return new ReassignmentPoll(step, context, liveCluster, newView, throttleManager, memory, trials);
+    }
+
+    ReassignmentScheduler.Holds findHolds() {
+        return trials.map(LeaderTrials::findHolds).orElse(ReassignmentScheduler.Holds.NONE);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.partitions;
 
 import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.leaders.LeaderTrials;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.PartitionId;
@@ -191,6 +192,11 @@ final class TrackedReassignment {
         scheduler.updateStates(movingRequest.partitions());
         cachePartitions(refreshed);
         return true;
+    }
+
+    /** Has the next partitions sampled, and returns whether nothing moves until that is done. */
+    boolean watchUpcoming(LeaderTrials trials) {
+        return trials.watchUpcoming(scheduler) && scheduler.startedPartitions().isEmpty();
     }
 
     long remainingBytes() {

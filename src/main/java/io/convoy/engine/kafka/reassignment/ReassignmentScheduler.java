@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,10 @@ import java.util.stream.Stream;
  */
 public final class ReassignmentScheduler {
 
+    /** A copy of less may end before the clients of its partition have been sampled. */
+    private static final long QUICK_COPY_BYTES = 2L << 30;
+
+    private final Set<PartitionId> queued = new HashSet<>();
     private final Map<PartitionId, PartitionTransition> started = new LinkedHashMap<>();
     private final Map<BrokerId, SenderQueue> queuesBySender = new TreeMap<>();
     private final List<PartitionTransition> queuedInternal = new ArrayList<>();
@@ -55,6 +60,7 @@ public final class ReassignmentScheduler {
             } else if (transition.id().isInternal()) {
                 queuedInternal.add(transition);
             } else {
+                queued.add(transition.id());
                 queuesBySender
                         .computeIfAbsent(transition.sender(), ignored -> new SenderQueue())
                         .add(transition);
@@ -82,12 +88,23 @@ public final class ReassignmentScheduler {
      * @param elections the partitions that keep their leader for now
      * @param finishes the partitions that keep their old replicas for now
      * @param isWindingDown whether no further partition may start, not even an internal one
+     * @param sampled if present, the only partitions whose quick copies may start
      */
-    public record Holds(int starts, Set<PartitionId> elections, Set<PartitionId> finishes, boolean isWindingDown) {
+    public record Holds(
+            int starts,
+            Set<PartitionId> elections,
+            Set<PartitionId> finishes,
+            boolean isWindingDown,
+            Optional<Set<PartitionId>> sampled) {
         public static final Holds NONE = new Holds(Integer.MAX_VALUE, Set.of(), Set.of());
 
         public Holds(int starts, Set<PartitionId> elections, Set<PartitionId> finishes) {
-            this(starts, elections, finishes, false);
+            this(starts, elections, finishes, false, Optional.empty());
+        }
+
+        private boolean canStart(PartitionTransition transition) {
+            return transition.current().size().bytes() >= QUICK_COPY_BYTES
+                    || sampled.map(ids -> ids.contains(transition.id())).orElse(true);
         }
 
         private boolean isHeld(PartitionTransition transition) {
@@ -111,6 +128,19 @@ public final class ReassignmentScheduler {
                 + queuesBySender.values().stream()
                         .mapToLong(SenderQueue::remainingBytes)
                         .sum();
+    }
+
+    /** Lists the partitions of applications whose copies may both start and end soon, taking turns between the queues. */
+    public List<PartitionId> listUpcoming(int limit) {
+        List<List<PartitionId>> byDepth = new ArrayList<>();
+        queuesBySender.values().forEach(queue -> queue.collectQuickCopies(byDepth));
+        return byDepth.stream().flatMap(List::stream).limit(limit).toList();
+    }
+
+    /** Returns whether the partition needs a first copy that the cluster does not show yet. */
+    public boolean isAwaitingCopy(PartitionId id) {
+        PartitionTransition transition = started.get(id);
+        return transition == null ? queued.contains(id) : isNotStarted(transition);
     }
 
     public boolean isComplete() {
@@ -170,7 +200,10 @@ public final class ReassignmentScheduler {
         for (int pass = 0; pass < slots.limits.copies(); pass++) {
             for (Map.Entry<BrokerId, SenderQueue> senderQueue : senderQueues) {
                 if (started.size() < maxStarted && slots.canSend(senderQueue.getKey())) {
-                    senderQueue.getValue().pollNext(slots).ifPresent(transition -> startTransition(transition, slots));
+                    senderQueue
+                            .getValue()
+                            .pollNext(slots, holds)
+                            .ifPresent(transition -> startTransition(transition, slots));
                 }
             }
         }
@@ -183,6 +216,7 @@ public final class ReassignmentScheduler {
     }
 
     private void startTransition(PartitionTransition transition, SlotAllocation slots) {
+        queued.remove(transition.id());
         started.put(transition.id(), transition);
         slots.startPhase(transition, Phase.ADD);
     }
@@ -221,13 +255,31 @@ public final class ReassignmentScheduler {
             return bytes;
         }
 
-        Optional<PartitionTransition> pollNext(SlotAllocation slots) {
+        Optional<PartitionTransition> pollNext(SlotAllocation slots, Holds holds) {
             return queuesByReceivers.entrySet().stream()
-                    .filter(queue -> slots.canReceive(queue.getKey()))
+                    .filter(queue -> slots.canReceive(queue.getKey())
+                            && holds.canStart(queue.getValue().element().transition()))
                     .min(Comparator.comparingInt(
                             queue -> queue.getValue().element().position()))
                     .map(Map.Entry::getKey)
                     .map(this::removeFirstFor);
+        }
+
+        void collectQuickCopies(List<List<PartitionId>> byDepth) {
+            for (Deque<QueuedTransition> queue : queuesByReceivers.values()) {
+                long totalBytes = 0;
+                int depth = 0;
+                for (QueuedTransition next : queue) {
+                    totalBytes += next.transition().current().size().bytes();
+                    if (totalBytes >= QUICK_COPY_BYTES) {
+                        break;
+                    }
+                    if (depth == byDepth.size()) {
+                        byDepth.add(new ArrayList<>());
+                    }
+                    byDepth.get(depth++).add(next.transition().id());
+                }
+            }
         }
 
         private PartitionTransition removeFirstFor(List<BrokerId> receivers) {

@@ -91,7 +91,7 @@ final class SimulatedReassignmentPolls {
                         reassignment.movingTopicsView(),
                         throttleManager,
                         memory,
-                        ReassignmentScheduler.Holds.NONE)
+                        Optional.empty())
                 .startOperations(requestedOperations, reassignment.updateProgress(memory, liveCluster, now));
         return true;
     }

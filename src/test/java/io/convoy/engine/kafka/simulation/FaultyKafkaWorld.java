@@ -163,6 +163,9 @@ final class FaultyKafkaWorld implements World {
                 position.currentSteps(KafkaStep.LeaveClients.class).findAny().isPresent();
         operator.orElseThrow().correctNamedClients();
         String message = operator.orElseThrow().convoy().state().reason();
+        if (message.contains("samples the clients")) {
+            changedAt = VirtualTime.now();
+        }
         if (isAtCutover && (message.contains("Clients that have not left") || message.contains("No client "))) {
             followCutover(message);
         }
