@@ -44,6 +44,7 @@ public record HintLossSnapshot(
      * @param lostHints the number of hints that it did not store, by the address of their target
      * @param storageId see {@link NodeHintCounts#readStorageId}
      * @param clientWrites the writes to applications' keyspaces that it has coordinated
+     * @param hintsForAbsentNodes the hints that it has written for addresses that the reading did not ask, such as former members
      */
     public record NodeCounters(
             String address,
@@ -53,9 +54,11 @@ public record HintLossSnapshot(
             boolean keepsHints,
             long undelivered,
             Optional<Long> storageId,
-            Optional<Long> clientWrites) {
+            Optional<Long> clientWrites,
+            Optional<Map<String, Long>> hintsForAbsentNodes) {
 
         public NodeCounters {
+            hintsForAbsentNodes = hintsForAbsentNodes.map(Map::copyOf);
             lostHints = Map.copyOf(lostHints);
         }
 
@@ -63,7 +66,15 @@ public record HintLossSnapshot(
             Map<String, Long> remaining = new HashMap<>(lostHints);
             addresses.forEach(remaining::remove);
             return new NodeCounters(
-                    address, datacenter, startMillis, remaining, keepsHints, undelivered, storageId, clientWrites);
+                    address,
+                    datacenter,
+                    startMillis,
+                    remaining,
+                    keepsHints,
+                    undelivered,
+                    storageId,
+                    clientWrites,
+                    hintsForAbsentNodes);
         }
 
         /** The storage id is the time of the node's first start, in microseconds. */
@@ -142,12 +153,6 @@ public record HintLossSnapshot(
 
     public static String writesKey(String datacenter, String keyspace) {
         return datacenter + "/" + keyspace;
-    }
-
-    /** Returns whether a node of these datacenters is only in the earlier snapshot. */
-    public boolean lacksNodeOf(HintLossSnapshot earlier, List<String> datacenters) {
-        return earlier.countersByHostId().entrySet().stream()
-                .anyMatch(node -> datacenters.contains(node.getValue().datacenter()) && !hasNode(node.getKey()));
     }
 
     /** Returns whether the node answered when the snapshot was taken. */

@@ -12,8 +12,10 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import javax.management.ObjectName;
@@ -23,7 +25,7 @@ import javax.management.ObjectName;
  * which shows whether a replica may have permanently missed a write.
  *
  * @param startMillis when the node's process started, in epoch milliseconds
- * @param lostHints the number of hints that the node did not store, by the address of their target
+ * @param hints the hints that the node did not store, and those that it wrote for nodes outside the reading
  * @param keepsHints whether hinted handoff is enabled and the node counts every hint that it drops
  * @param writes the number of writes that the node has coordinated, by keyspace
  * @param undelivered the hints that the node has written minus those that it has delivered
@@ -32,7 +34,7 @@ public record NodeHintCounts(
         String hostId,
         String datacenter,
         long startMillis,
-        Map<String, Long> lostHints,
+        NodeMetrics.HintsByTarget hints,
         boolean keepsHints,
         Map<String, Long> writes,
         long undelivered,
@@ -46,12 +48,14 @@ public record NodeHintCounts(
     /** Reads all nodes in parallel and combines their counters into a snapshot. */
     public static HintLossSnapshot takeSnapshot(
             ClusterConnections clusterConnections, Collection<String> nodes, Instant now, Executor executor) {
+        Set<String> asked = new HashSet<>(nodes);
         NodeResponses<NodeHintCounts> responses = NodeResponses.queryAll(
                 nodes,
                 address -> readNode(
                         clusterConnections.jmxNode(address),
                         clusterConnections.cqlNode(address),
-                        clusterConnections.capabilities(address)),
+                        clusterConnections.capabilities(address),
+                        asked),
                 executor);
         Map<String, HintLossSnapshot.NodeCounters> counters = new HashMap<>();
         Map<String, Long> writes = new HashMap<>();
@@ -65,16 +69,18 @@ public record NodeHintCounts(
                             address,
                             node.datacenter(),
                             node.startMillis(),
-                            node.lostHints(),
+                            node.hints().lost(),
                             node.keepsHints(),
                             node.undelivered(),
                             node.storageId(),
-                            Optional.of(node.countClientWrites())));
+                            Optional.of(node.countClientWrites()),
+                            Optional.of(node.hints().written())));
         });
         return HintLossSnapshot.of(now, counters, writes, responses.failures().isEmpty());
     }
 
-    private static NodeHintCounts readNode(JmxNode node, CqlNode cqlNode, NodeCapabilities capabilities) {
+    private static NodeHintCounts readNode(
+            JmxNode node, CqlNode cqlNode, NodeCapabilities capabilities, Set<String> asked) {
         StorageService service = new StorageService(node);
         String datacenter = String.valueOf(
                 cqlNode.queryRows("SELECT data_center FROM system.local").get(0).getString("data_center"));
@@ -82,7 +88,7 @@ public record NodeHintCounts(
                 service.hostId(),
                 datacenter,
                 service.readStartMillis(),
-                NodeMetrics.readLostHints(node),
+                NodeMetrics.readHintsByTarget(node, target -> !asked.contains(target)),
                 node.call(beans -> Boolean.TRUE.equals(beans.getAttribute(STORAGE_PROXY, "HintedHandoffEnabled")))
                         && countsEveryLostHint(capabilities.readSettings()),
                 capabilities.readWriteCounters(),

@@ -66,7 +66,8 @@ public final class UnprovenRanges {
             Map<String, Map<Purpose, Instant>> provenAt,
             Map<String, Instant> excusedAt,
             Map<String, Instant> copiedFrom,
-            Optional<Duration> passTime)
+            Optional<Duration> passTime,
+            Optional<DiscardedHints> discardedHints)
             implements ImmutableNote {
 
         Stored {
@@ -85,12 +86,14 @@ public final class UnprovenRanges {
     private final Map<String, Instant> excusedAt;
     private final Map<String, Instant> copiedFrom;
     private RingObservation ring;
+    private DiscardedHints discardedHints;
     private Optional<Duration> passTime;
 
     private UnprovenRanges(RunNotes notes, Stored stored) {
         this.notes = notes;
         this.since = stored.since();
         this.ring = stored.ring();
+        this.discardedHints = stored.discardedHints().orElse(DiscardedHints.NONE);
         this.losses = new ArrayList<>(stored.losses());
         stored.provenAt().forEach((key, times) -> provenAt.put(key, new TreeMap<>(times)));
         this.excusedAt = new TreeMap<>(stored.excusedAt());
@@ -114,6 +117,7 @@ public final class UnprovenRanges {
                                 Map.of(),
                                 Map.of(),
                                 Map.of(),
+                                Optional.empty(),
                                 Optional.empty())));
         RingObservation next = ranges.ring.with(reading, members);
         List<OutageWatch.Gap> gaps = notes.find(OutageWatch.KEY)
@@ -122,6 +126,7 @@ public final class UnprovenRanges {
         LossDetector.listLosses(ranges.ring, next, ranges.since, gaps).forEach(ranges::add);
         // A datacenter leaves the ring only after its own guards have seen its hints delivered.
         ranges.losses.removeIf(loss -> members.peersIn(loss.datacenter()).isEmpty());
+        ranges.discardedHints = ranges.discardedHints.update(ranges.ring, next);
         ranges.ring = next;
         ranges.save();
         return ranges;
@@ -151,6 +156,11 @@ public final class UnprovenRanges {
     /** Returns the time under which the latest reading is recorded. */
     public Instant observedAt() {
         return ring.at();
+    }
+
+    /** Counts the {@link DiscardedHints} of the nodes outside a datacenter, from a snapshot to the latest reading. */
+    public long countHintsDiscardedSince(HintLossSnapshot earlier, String ignoredDatacenter) {
+        return discardedHints.countBetween(earlier, ring.toSnapshot(), ignoredDatacenter);
     }
 
     public void recordVanishedHints(String datacenter) {
@@ -311,7 +321,10 @@ public final class UnprovenRanges {
     }
 
     private void save() {
-        notes.put(KEY, new Stored(since, ring, losses, provenAt, excusedAt, copiedFrom, passTime));
+        notes.put(
+                KEY,
+                new Stored(
+                        since, ring, losses, provenAt, excusedAt, copiedFrom, passTime, Optional.of(discardedHints)));
     }
 
     private static String keyOf(WriteFlow flow, String keyspace) {

@@ -38,7 +38,7 @@ final class HintActivity {
             long delivered = NodeMetrics.readSum(jmx, "type=HintsService,name=HintsSucceeded", "Count");
             return new Counters(
                     NodeMetrics.readSum(jmx, "type=Storage,name=TotalHints", "Count"),
-                    NodeMetrics.readByHintTarget(jmx, "Hints_created-"),
+                    NodeMetrics.readWrittenHints(jmx),
                     delivered,
                     delivered
                             + NodeMetrics.readSum(jmx, "type=HintsService,name=HintsFailed", "Count")

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -22,6 +24,9 @@ public final class NodeMetrics {
     private static final int METRICS_PER_SOCKET = 25;
 
     private static final int MAX_SOCKETS = 16;
+    private static final String WRITTEN_HINTS = "Hints_created-";
+    private static final Pattern AROUND_ADDRESS = Pattern.compile("^.*/|\\.\\d+$|[\\[\\]]");
+    private static final Pattern IPV4 = Pattern.compile("\\d+(\\.\\d+){3}");
 
     private NodeMetrics() {}
 
@@ -78,16 +83,32 @@ public final class NodeMetrics {
         }
     }
 
-    /** Returns the number of hints that the node did not store, by the address of their target. */
-    public static Map<String, Long> readLostHints(JmxNode jmx) {
-        return readByHintTarget(jmx, "Hints_not_stored-");
+    /** A node's counts of hints, by the address of their target. */
+    public record HintsByTarget(Map<String, Long> lost, Map<String, Long> written) {}
+
+    /** Reads the hints that the node did not store, and those that it wrote for the selected targets. Each target costs a call. */
+    public static HintsByTarget readHintsByTarget(JmxNode jmx, Predicate<String> writtenFor) {
+        Set<ObjectName> metrics = listHintMetrics(jmx);
+        return new HintsByTarget(
+                readByHintTarget(jmx, metrics, "Hints_not_stored-", target -> true),
+                readByHintTarget(jmx, metrics, WRITTEN_HINTS, writtenFor));
     }
 
-    static Map<String, Long> readByHintTarget(JmxNode jmx, String prefix) {
+    static Map<String, Long> readWrittenHints(JmxNode jmx) {
+        return readByHintTarget(jmx, listHintMetrics(jmx), WRITTEN_HINTS, target -> true);
+    }
+
+    private static Set<ObjectName> listHintMetrics(JmxNode jmx) {
         // A target's metric exists only after its first hint. The pattern therefore also matches TotalHints, which
         // every node has. The type is HintedHandOffManager in Cassandra 3.11, and HintsService since 4.0.
-        List<ObjectName> metrics = listRequiredMetrics(jmx, "type=*,name=*Hints*").stream()
-                .filter(metric -> metric.getKeyProperty("name").startsWith(prefix))
+        return listRequiredMetrics(jmx, "type=*,name=*Hints*");
+    }
+
+    private static Map<String, Long> readByHintTarget(
+            JmxNode jmx, Set<ObjectName> listed, String prefix, Predicate<String> targets) {
+        List<ObjectName> metrics = listed.stream()
+                .filter(metric -> metric.getKeyProperty("name").startsWith(prefix)
+                        && targets.test(parseHintTarget(metric.getKeyProperty("name"))))
                 .toList();
         Map<String, Long> counts = new HashMap<>();
         readEach(jmx, metrics, "Count")
@@ -103,8 +124,8 @@ public final class NodeMetrics {
     static String parseHintTarget(String metricName) {
         String address = metricName.substring(metricName.indexOf('-') + 1);
         if (address.contains("/")) {
-            address = address.replaceAll("^.*/|\\.\\d+$|[\\[\\]]", "");
+            address = AROUND_ADDRESS.matcher(address).replaceAll("");
         }
-        return address.matches("\\d+(\\.\\d+){3}") ? address : Endpoint.normalizeHost(address.replace('.', ':'));
+        return IPV4.matcher(address).matches() ? address : Endpoint.normalizeHost(address.replace('.', ':'));
     }
 }

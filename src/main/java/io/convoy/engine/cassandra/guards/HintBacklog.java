@@ -12,14 +12,8 @@ import java.util.Optional;
  * @param settled the number of undelivered hints that need no delivery, such as those that expired before the last
  *     comparison
  * @param caughtUpTo a time such that every other hint written before it has been delivered
- * @param targetLeftAt when a node was last found to have left the ring, which discards the hints for it
  */
-record HintBacklog(
-        long settled,
-        long watermark,
-        Instant watermarkAt,
-        Optional<Instant> caughtUpTo,
-        Optional<Instant> targetLeftAt) {
+record HintBacklog(long settled, long watermark, Instant watermarkAt, Optional<Instant> caughtUpTo) {
 
     /** The longest accepted lag. It covers Cassandra's delivery cycle and the poll interval of an open gate. */
     static final Duration MAX_LAG = Duration.ofMinutes(3);
@@ -34,22 +28,11 @@ record HintBacklog(
 
     /** Returns a backlog about which only the number of settled hints is known. */
     static HintBacklog startingWith(long settled, Instant now) {
-        return new HintBacklog(settled, Long.MAX_VALUE, now, Optional.empty(), Optional.empty());
+        return new HintBacklog(settled, Long.MAX_VALUE, now, Optional.empty());
     }
 
     HintBacklog plusSettled(long hints) {
-        return new HintBacklog(settled + hints, watermark, watermarkAt, caughtUpTo, targetLeftAt);
-    }
-
-    HintBacklog withDepartedTarget(Instant now) {
-        return new HintBacklog(settled, watermark, watermarkAt, caughtUpTo, Optional.of(now));
-    }
-
-    /** Writes off the hints for a node that has left, as soon as no others are pending. */
-    HintBacklog settleDiscarded(Reading reading) {
-        return targetLeftAt.isPresent() && !reading.isPending()
-                ? startingWith(reading.undelivered(), reading.at())
-                : this;
+        return new HintBacklog(settled + hints, watermark, watermarkAt, caughtUpTo);
     }
 
     HintBacklog update(Reading reading) {
@@ -60,8 +43,7 @@ record HintBacklog(
                     reading.undelivered(),
                     reading.written(),
                     reading.at(),
-                    reading.isPending() ? caughtUpTo : Optional.of(reading.at()),
-                    targetLeftAt);
+                    reading.isPending() ? caughtUpTo : Optional.of(reading.at()));
         }
         if (outstanding == 0) {
             return withWatermark(reading, Optional.of(reading.at()));
@@ -83,6 +65,6 @@ record HintBacklog(
     }
 
     private HintBacklog withWatermark(Reading reading, Optional<Instant> newCaughtUpTo) {
-        return new HintBacklog(settled, reading.written(), reading.at(), newCaughtUpTo, targetLeftAt);
+        return new HintBacklog(settled, reading.written(), reading.at(), newCaughtUpTo);
     }
 }

@@ -183,9 +183,11 @@ final class MissedWritesProof implements ClientGateProof {
                 countUndelivered(current, cutover),
                 hints.stream().anyMatch(node -> !node.pendingFor().isEmpty()),
                 context.now());
+        // Only a comparison of the whole ring makes up for the hints that are still undelivered.
+        HintBacklog settled = HintBacklog.startingWith(reading.undelivered(), context.now());
         Optional<Watch> known = stored.or(() -> findBaseline(cutover, context));
         if (known.isEmpty()) {
-            return startRecheck("No earlier comparison covers every row", true, current, reading, cutover, context);
+            return startRecheck("No earlier comparison covers every row", true, current, settled, cutover, context);
         }
         HintLossSnapshot reference = known.get().reference();
         UnprovenRanges unproven = UnprovenRanges.observe(context.notes(), current, ring)
@@ -194,13 +196,12 @@ final class MissedWritesProof implements ClientGateProof {
 
         HintBacklog backlog =
                 known.get().backlog().plusSettled(current.countDeliveriesResetSince(reference, cutover.destination()));
-        if (!unproven.isSmallCluster()
-                && current.lacksNodeOf(reference, List.of(cutover.origin(), cutover.destination()))) {
-            // That node's ranges are unproven anyway. The deletion guard still counts its hints as missing.
-            backlog = backlog.withDepartedTarget(context.now());
+        if (!unproven.isSmallCluster()) {
+            // The deletion guard still counts these hints as missing.
+            backlog = backlog.plusSettled(unproven.countHintsDiscardedSince(reference, cutover.destination()));
         }
-        backlog = backlog.settleDiscarded(reading).update(reading);
-        save(new Watch(current, backlog, Optional.empty()), context);
+        backlog = backlog.update(reading);
+        save(new Watch(current.withTime(unproven.observedAt()), backlog, Optional.empty()), context);
         if (!backlog.isDelivered(context.now())) {
             Duration wait = backlog.measureWait(context.now());
             if (reading.isPending() || wait.compareTo(VANISHED_AFTER) < 0) {
@@ -208,13 +209,18 @@ final class MissedWritesProof implements ClientGateProof {
             }
 
             unproven.recordVanishedHints(cutover.origin());
-            return startRecheck("Hints were written and never delivered", true, current, reading, cutover, context);
+            return startRecheck("Hints were written and never delivered", true, current, settled, cutover, context);
         }
         OpenLosses due = cutover.findDueLosses(unproven, layout);
         return due.isEmpty()
                 ? Optional.empty()
                 : startRecheck(
-                        due.describe() + " since the last comparison", false, current, reading, cutover, context);
+                        due.describe() + " since the last comparison",
+                        false,
+                        current.withTime(unproven.observedAt()),
+                        due.affectWholeRing() ? settled : backlog,
+                        cutover,
+                        context);
     }
 
     private Optional<Watch> findBaseline(ClientCutover cutover, StepContext context) {
@@ -268,7 +274,7 @@ final class MissedWritesProof implements ClientGateProof {
             String reason,
             boolean isFull,
             HintLossSnapshot current,
-            HintBacklog.Reading reading,
+            HintBacklog backlog,
             ClientCutover cutover,
             StepContext context) {
         List<String> keyspaces = Stream.concat(
@@ -277,12 +283,7 @@ final class MissedWritesProof implements ClientGateProof {
                                 .sorted())
                 .distinct()
                 .toList();
-        save(
-                new Watch(
-                        current,
-                        HintBacklog.startingWith(reading.undelivered(), context.now()),
-                        Optional.of(new Recheck(keyspaces, isFull, reason))),
-                context);
+        save(new Watch(current, backlog, Optional.of(new Recheck(keyspaces, isFull, reason))), context);
         return Optional.of(Outcome.waiting(reason + ", so the datacenters are compared", Duration.ZERO));
     }
 

@@ -50,7 +50,8 @@ class ComparisonBaselinesTest {
                                 true,
                                 2,
                                 Optional.of(1L),
-                                Optional.of(3L))),
+                                Optional.of(3L),
+                                Optional.of(Map.of("10.0.0.9", 4L)))),
                 Map.of("old/shop", 7L),
                 true);
         baselines.saveBaseline(CLUSTER, "new", Set.of("shop", "billing"), late);

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -262,6 +263,38 @@ class ClientGateProofsTest {
     }
 
     @Test
+    void theHintsForADepartedNodeCostALargeClusterNoComparison() {
+        Node departing = addNodeElsewhere();
+        removeWithHints(departing, 5);
+        // A comparison would find this write.
+        ring.write("shop", oldNode);
+
+        assertThat(pollRepeatedly()).isEmpty();
+    }
+
+    @Test
+    void aHintThatVanishesWhileANodeIsReplacedIsNotWrittenOff() {
+        makeTheClusterLarge();
+        oldNode.hintsWritten++;
+        removeWithHints(newNode, 5);
+        ring.nodes.add(new Node("127.0.9.2", target));
+
+        assertThat(poll()).asString().contains("added or replaced");
+        assertThat(Stream.generate(this::poll).limit(5).toList()).asString().contains("never delivered");
+    }
+
+    @Test
+    void theHintsThatADepartedNodeHadReceivedExcuseNoEarlierLoss() {
+        Node departing = addNodeElsewhere();
+        oldNode.hintsForAbsentNodes.put(departing.peer.address(), 100L);
+        writeHint().hintedFor.clear();
+        pollAfterAMinuteOfHints(100, 100);
+        removeWithHints(departing, 5);
+
+        assertThat(pollRepeatedly()).asString().contains("never delivered", "rows differ");
+    }
+
+    @Test
     void aHintThatVanishesLeadsToAComparison() {
         writeHint().hintedFor.clear();
 
@@ -364,6 +397,20 @@ class ClientGateProofsTest {
     private void makeTheClusterLarge() {
         assertThat(poll()).isEmpty();
         UnprovenRanges.find(notes).orElseThrow().estimatePassOnce(() -> Duration.ofDays(3));
+    }
+
+    private Node addNodeElsewhere() {
+        makeTheClusterLarge();
+        Node node = new Node("127.0.9.1", "analytics");
+        ring.nodes.add(node);
+        assertThat(poll()).isEmpty();
+        return node;
+    }
+
+    private void removeWithHints(Node node, long hints) {
+        oldNode.hintsWritten += hints;
+        oldNode.hintsForAbsentNodes.merge(node.peer.address(), hints, Long::sum);
+        ring.nodes.remove(node);
     }
 
     private Write writeHint() {

@@ -51,6 +51,7 @@ final class SimulatedCassandra implements GuardClusterAccess {
         final Peer peer;
         final Map<String, Long> abandonedHints = new HashMap<>();
         final Map<String, Long> coordinatedWrites = new HashMap<>();
+        final Map<String, Long> hintsForAbsentNodes = new HashMap<>();
         long restartCount;
         long hintsWritten;
         long hintsDelivered;
@@ -68,6 +69,7 @@ final class SimulatedCassandra implements GuardClusterAccess {
             hintsWritten = 0;
             hintsDelivered = 0;
             abandonedHints.clear();
+            hintsForAbsentNodes.clear();
             coordinatedWrites.clear();
             isUp = true;
         }
@@ -236,7 +238,8 @@ final class SimulatedCassandra implements GuardClusterAccess {
                             true,
                             node.hintsWritten - node.hintsDelivered,
                             Optional.of(1L),
-                            Optional.of(node.coordinatedWrites.values().stream().reduce(0L, Long::sum))));
+                            Optional.of(node.coordinatedWrites.values().stream().reduce(0L, Long::sum)),
+                            Optional.of(node.hintsForAbsentNodes)));
             node.coordinatedWrites.forEach((key, count) -> coordinatedWrites.merge(key, count, Long::sum));
         }
         return HintLossSnapshot.of(now, counters, coordinatedWrites, counters.size() == addresses.size());
