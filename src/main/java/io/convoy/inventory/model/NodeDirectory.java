@@ -1,8 +1,11 @@
 package io.convoy.inventory.model;
 
 import io.convoy.common.base.HostResolver;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -43,7 +46,9 @@ public final class NodeDirectory {
                 .flatMap(host -> Stream.of(host, route.translateAddress(host)))
                 .distinct()
                 .toList();
-        return findMatch(hosts, String::equalsIgnoreCase).or(() -> findMatch(hosts, resolver::isSameHost));
+        Map<String, Set<String>> resolved = new HashMap<>();
+        HostResolver once = host -> resolved.computeIfAbsent(host, resolver::resolve);
+        return findMatch(hosts, String::equalsIgnoreCase).or(() -> findMatch(hosts, once::isSameHost));
     }
 
     /** Returns a node's address as the inventory spells it, or the first reported host if the inventory lacks the node. */

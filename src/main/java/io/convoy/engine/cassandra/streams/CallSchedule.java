@@ -55,6 +55,7 @@ public final class CallSchedule {
     private static final int MIN_SOURCES_PER_CALL = 4;
 
     private final RebuildPlan plan;
+    private final StreamedRanges ledger;
     private final long bytesPerCall;
     private final Map<String, Integer> readerCountBySource = new HashMap<>();
     private final Map<NodeKeyspace, RangeReadSet> remainingAfterStartedCalls = new HashMap<>();
@@ -71,6 +72,7 @@ public final class CallSchedule {
      */
     public CallSchedule(RebuildPlan plan, StreamedRanges ledger, Collection<RebuildCall> openCalls, long bytesPerCall) {
         this.plan = plan;
+        this.ledger = ledger;
         this.bytesPerCall = bytesPerCall;
         openCalls.forEach(call -> recordStartedCall(call, ledger.readsOfCall(call)));
     }
@@ -105,11 +107,13 @@ public final class CallSchedule {
     }
 
     /** Estimates the bytes that a call streams. */
-    public double estimateBytes(RebuildCall call) {
+    public synchronized double estimateBytes(RebuildCall call) {
         return plan.keyspaces().stream()
                 .map(KeyspaceRebuildWork::keyspaceToRebuild)
                 .filter(keyspace -> keyspace.keyspace().equals(call.keyspace()))
-                .flatMapToDouble(keyspace -> call.ranges().stream().mapToDouble(keyspace::estimateRangeBytes))
+                .flatMapToDouble(keyspace -> ledger.readsOfCall(call).groupBySource().values().stream()
+                        .flatMapToInt(Arrays::stream)
+                        .mapToDouble(keyspace::estimateRangeBytes))
                 .sum();
     }
 
@@ -131,7 +135,9 @@ public final class CallSchedule {
                 .sorted(Comparator.comparingDouble((String source) -> -backlogPerReader(source)))
                 .forEach(source -> builder.addSource(source, Objects.requireNonNull(bySource.get(source))));
         RebuildCall call = builder.toCall(target);
-        recordStartedCall(call, builder.toReadSet(target));
+        RangeReadSet reads = builder.toReadSet(target);
+        ledger.rememberReads(call, reads);
+        recordStartedCall(call, reads);
         return call;
     }
 

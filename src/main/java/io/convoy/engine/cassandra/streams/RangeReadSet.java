@@ -44,6 +44,14 @@ final class RangeReadSet {
         }
     }
 
+    /** Adds another set of the same node and keyspace. */
+    void addAll(RangeReadSet added) {
+        defaultReadBits.or(added.defaultReadBits);
+        added.substituteRangesBySource.forEach((source, ranges) -> substituteRangesBySource
+                .computeIfAbsent(source, ignored -> new BitSet())
+                .or(ranges));
+    }
+
     RangeReadSet copy() {
         return without(new RangeReadSet(defaults));
     }

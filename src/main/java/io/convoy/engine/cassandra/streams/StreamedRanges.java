@@ -1,7 +1,7 @@
 package io.convoy.engine.cassandra.streams;
 
 import io.convoy.engine.cassandra.model.TokenRange;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -100,7 +100,7 @@ public final class StreamedRanges {
 
     /** Records the ranges of a successful JMX {@code rebuild} call as streamed. */
     public void recordCompleted(RebuildCall call) {
-        addCallReads(call, readsOfTarget(call.target(), call.keyspace()));
+        readsOfTarget(call.target(), call.keyspace()).addAll(readsOfCall(call));
     }
 
     /**
@@ -148,6 +148,10 @@ public final class StreamedRanges {
         return new RangeReadSet(assignment == null ? DefaultNodeReads.NONE : assignment.readsOf(target));
     }
 
+    void rememberReads(RebuildCall call, RangeReadSet reads) {
+        readsByCall.put(call, reads);
+    }
+
     RangeReadSet readsOfCall(RebuildCall call) {
         return readsByCall.computeIfAbsent(call, ignored -> {
             RangeReadSet reads = emptyReadSet(call.target(), call.keyspace());
@@ -169,8 +173,13 @@ public final class StreamedRanges {
         return findMatchingAssignment(keyspace, stored).map(assignment -> {
             Map<String, List<TokenRange>> bySource = new TreeMap<>();
             RangeReadSet readSet = RangeReadSet.decode(assignment.readsOf(target), reads);
-            readSet.forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
-                    .add(assignment.ranges().get(range).range()));
+            readSet.groupBySource()
+                    .forEach((source, ranges) -> bySource.put(
+                            source,
+                            Arrays.stream(ranges)
+                                    .mapToObj(range ->
+                                            assignment.ranges().get(range).range())
+                                    .toList()));
             RebuildCall call = new RebuildCall(target, keyspace, bySource);
             readsByCall.put(call, readSet);
             return call;

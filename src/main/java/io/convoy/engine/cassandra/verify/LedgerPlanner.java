@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.verify;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.convoy.common.base.Digest;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.OwnedRange;
@@ -41,6 +43,10 @@ record LedgerPlanner(
         PartSelection selection,
         Optional<RingBatch> batch,
         boolean repeatsReplacedNodes) {
+
+    /** Each poll needs the digest of every node for every keyspace. */
+    private static final Cache<String, String> HOST_DIGESTS =
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(5_000).build();
 
     LedgerPlanner(
             RepairClusterSnapshot snapshot,
@@ -192,7 +198,7 @@ record LedgerPlanner(
     }
 
     private static String digestHostId(Peer peer) {
-        return Digest.of(peer.hostId()).brief();
+        return HOST_DIGESTS.get(peer.hostId(), hostId -> Digest.of(hostId).brief());
     }
 
     private boolean isCurrent(CommandCoverage coverage) {

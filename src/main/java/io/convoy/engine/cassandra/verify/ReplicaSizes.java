@@ -7,6 +7,8 @@ import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.rows.TokenSubrange;
 import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.Replication;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,16 +33,17 @@ record ReplicaSizes(CassandraStep.VerifyDatacenter step, RepairClusterSnapshot s
 
     /** Returns their host ids. A node that does not answer is left out. */
     Set<String> findUndersizedNodes() {
+        Map<Replication, Map<String, Double>> shares = new HashMap<>();
         return step.keyspaces().stream()
                 .flatMap(name -> snapshot.findKeyspace(name).stream())
                 .filter(keyspace -> !keyspace.isSystem())
-                .flatMap(this::findUndersizedNodes)
+                .flatMap(keyspace -> findUndersizedNodes(
+                        keyspace, shares.computeIfAbsent(keyspace.replication(), unused -> readShares(keyspace))))
                 .map(Peer::hostId)
                 .collect(Collectors.toSet());
     }
 
-    private Stream<Peer> findUndersizedNodes(Keyspace keyspace) {
-        Map<String, Double> shares = readShares(keyspace);
+    private Stream<Peer> findUndersizedNodes(Keyspace keyspace, Map<String, Double> shares) {
         ObjectName metric = StorageService.toObjectName(
                 "org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace.name() + ",name=LiveDiskSpaceUsed");
         Map<String, Double> densities = NodeResponses.queryAll(

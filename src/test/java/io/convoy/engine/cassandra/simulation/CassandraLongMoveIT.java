@@ -39,7 +39,7 @@ class CassandraLongMoveIT {
     @ParameterizedTest
     @MethodSource("firstTenSeeds")
     void aDominantKeyspaceMovesDespiteWeeklyReplacements(long seed) {
-        assertThat(MoveAims.assertMove(ClusterShape.REFERENCE.withFirstKeyspaceShare(0.9), seed, true))
+        assertThat(MoveAims.assertMove(ClusterShape.DOMINATED_REFERENCE, seed, true))
                 .containsKey("replacement");
     }
 

@@ -52,6 +52,13 @@ record ClusterShape(
     /** Its nodes are as full as the reference's, so each phase takes about as many nights, at a fraction of the processor time. */
     static final ClusterShape REDUCED_REFERENCE = new ClusterShape(1, 15, 16, 2_000_000_000_000L, 2, 20, 25_000, 10);
 
+    /**
+     * With a sample of 1 %, a preview of its first keyspace would take hours instead of two minutes, and would rarely end
+     * before the job's next drop of a table fails it.
+     */
+    static final ClusterShape DOMINATED_REFERENCE = new ClusterShape(
+            2, 30, 256, 2_000_000_000_000L, 20, 40, 100_000, Integer.getInteger("convoy.simulation.percent", 10), 0.9);
+
     static final ClusterShape TINY = new ClusterShape(1, 6, 4, 200_000_000_000L, 1, 10, 200, 100);
     static final ClusterShape SMALL = new ClusterShape(1, 6, 16, 800_000_000_000L, 4, 10, 2_000, 100);
 

@@ -37,6 +37,8 @@ final class ServerRing {
         }
     }
 
+    record Storage(double bytes, List<Table> withTransactions) {}
+
     final Random random;
     final List<Server> members = new ArrayList<>();
 
@@ -59,6 +61,7 @@ final class ServerRing {
     Instant partitionedSince = Instant.MAX;
 
     private final Map<String, List<Table>> tables = new TreeMap<>();
+    private final Map<String, Map<String, Storage>> storages = new HashMap<>();
 
     /** The placements by datacenter and replication factor. */
     private final Map<String, Map<Integer, Placement>> placements = new HashMap<>();
@@ -145,6 +148,7 @@ final class ServerRing {
     }
 
     private void changeSchema() {
+        storages.clear();
         schemaVersion = new UUID(0, schemaVersion.getLeastSignificantBits() + 1);
         bySchema.values.clear();
     }
@@ -192,9 +196,19 @@ final class ServerRing {
     }
 
     double sizeOf(String keyspace) {
-        return bySchema.get(
-                List.of("size", keyspace),
-                () -> listTables(keyspace).stream().mapToDouble(Table::bytes).sum());
+        return describeStorage(keyspace, "").bytes();
+    }
+
+    /** Describes one table, or the whole keyspace if the name is empty. */
+    Storage describeStorage(String keyspace, String name) {
+        return storages.computeIfAbsent(keyspace, key -> new HashMap<>()).computeIfAbsent(name, key -> {
+            List<Table> selected = listTables(keyspace).stream()
+                    .filter(table -> name.isEmpty() || name.equals(table.name()))
+                    .toList();
+            return new Storage(
+                    selected.stream().mapToDouble(Table::bytes).sum(),
+                    selected.stream().filter(Table::hasTransactions).toList());
+        });
     }
 
     Replication replicationOf(String keyspace) {
@@ -228,7 +242,7 @@ final class ServerRing {
     }
 
     List<Server> listReplicas(String keyspace, long token, Collection<String> datacenters) {
-        List<Server> replicas = new ArrayList<>();
+        List<Server> replicas = new ArrayList<>(ClusterShape.REPLICAS * datacenters.size());
         Replication replication = replicationOf(keyspace);
         for (String datacenter : datacenters) {
             replicas.addAll(placeReplicas(datacenter, replication.replicasIn(datacenter))

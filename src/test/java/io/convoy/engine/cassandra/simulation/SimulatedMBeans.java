@@ -169,12 +169,13 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
         String scope = parsed.scope();
         String keyspace = parsed.keyspace();
         if (keyspace != null && STORAGE_METRICS.contains(name)) {
-            Stream<ServerRing.Table> tables = cluster.ring.listTables(keyspace).stream()
-                    .filter(table -> scope == null || scope.equals(table.name()));
-            return name.equals("LiveDiskSpaceUsed")
-                    ? (long)
-                            (tables.mapToDouble(ServerRing.Table::bytes).sum() * cluster.ring.shareOf(server, keyspace))
-                    : tables.filter(ServerRing.Table::hasTransactions)
+            ServerRing.Storage storage = cluster.ring.describeStorage(keyspace, scope == null ? "" : scope);
+            if (name.equals("LiveDiskSpaceUsed")) {
+                return (long) (storage.bytes() * cluster.ring.shareOf(server, keyspace));
+            }
+            return storage.withTransactions().isEmpty()
+                    ? 0
+                    : storage.withTransactions().stream()
                             .mapToLong(server::countRequests)
                             .sum();
         }

@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.StringTokenizer;
 import java.util.stream.Stream;
 
 /** The tokens after {@code left} up to {@code right}, which may wrap around the ring. */
@@ -14,10 +13,17 @@ record Span(long left, long right) {
 
     /** Parses the ranges of a rebuild or of a repair. */
     static List<Span> parseAll(String text) {
-        StringTokenizer tokens = new StringTokenizer(text, "(,]:");
         List<Span> spans = new ArrayList<>();
-        while (tokens.hasMoreTokens()) {
-            spans.add(new Span(Long.parseLong(tokens.nextToken()), Long.parseLong(tokens.nextToken())));
+        int bracket = text.startsWith("(") ? 1 : 0;
+        int start = 0;
+        while (start < text.length()) {
+            int middle = text.indexOf(bracket == 1 ? ',' : ':', start);
+            int comma = text.indexOf(',', middle + 1);
+            int end = comma < 0 ? text.length() : comma;
+            spans.add(new Span(
+                    Long.parseLong(text, start + bracket, middle, 10),
+                    Long.parseLong(text, middle + 1, end - bracket, 10)));
+            start = end + 1;
         }
         return spans;
     }
@@ -27,6 +33,10 @@ record Span(long left, long right) {
     }
 
     <T> Stream<T> select(NavigableMap<Long, T> byToken) {
+        Long first = byToken.higherKey(left);
+        if (left < right && (first == null || first > right)) {
+            return Stream.empty();
+        }
         // A stream of a sub-map would first count it.
         List<T> selected = new ArrayList<>(byToken.subMap(left, false, left < right ? right : Long.MAX_VALUE, true)
                 .values());

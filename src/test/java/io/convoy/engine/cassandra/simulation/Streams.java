@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -81,20 +83,22 @@ final class Streams {
         if (target.rebuilds.stream().anyMatch(other -> !other.call().isDone())) {
             rebuild.call().complete(Optional.of("Node is still rebuilding. Check nodetool netstats."));
         }
+        Set<Server> usable = ring.members.stream()
+                .filter(member -> ring.canReach(target, member) && sources.contains(member.address))
+                .collect(Collectors.toSet());
+        Set<String> datacenters = new TreeSet<>(Set.of(target.datacenter));
+        usable.forEach(source -> datacenters.add(source.datacenter));
         for (Span span : spans) {
-            List<Server> replicas = ring.listReplicas(keyspace, span.right());
-            replicas.stream()
-                    .filter(replica -> replicas.contains(target)
-                            && ring.canReach(target, replica)
-                            && sources.contains(replica.address))
-                    .findFirst()
-                    .ifPresentOrElse(
-                            source -> spansBySource
-                                    .computeIfAbsent(source, key -> new ArrayList<>())
-                                    .add(span),
-                            () -> rebuild.call()
-                                    .complete(Optional.of(
-                                            "Unable to find sufficient sources for streaming range " + span)));
+            List<Server> replicas = ring.listReplicas(keyspace, span.right(), datacenters);
+            boolean isOwned = replicas.contains(target);
+            replicas.retainAll(usable);
+            if (isOwned && !replicas.isEmpty()) {
+                spansBySource
+                        .computeIfAbsent(replicas.get(0), key -> new ArrayList<>())
+                        .add(span);
+            } else {
+                rebuild.call().complete(Optional.of("Unable to find sufficient sources for streaming range " + span));
+            }
         }
         if (!rebuild.call().isDone()) {
             settle();
