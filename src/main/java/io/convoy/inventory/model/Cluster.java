@@ -66,6 +66,26 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
                 .isPresent();
     }
 
+    /** Returns whether a Kubernetes operator manages only the target nodes, so that a provisioner retires the old ones. */
+    default boolean movesFromMachinesToKubernetes() {
+        return movesToKubernetes()
+                && access().flatMap(Access::kubernetes).isEmpty()
+                && target().orElseThrow().strategy().equals(MigrationTarget.K8SSANDRA);
+    }
+
+    /** Returns whether the old nodes are pods too, whose addresses change. */
+    default boolean movesWithinKubernetes() {
+        return movesToKubernetes() && !movesFromMachinesToKubernetes();
+    }
+
+    /** Returns the JMX settings of the old or the new nodes. They differ only between machines and pods. */
+    default Optional<Access.Jmx> findJmx(boolean isNewNode) {
+        return target().filter(target -> isNewNode && movesFromMachinesToKubernetes())
+                .flatMap(MigrationTarget::access)
+                .flatMap(Access::jmx)
+                .or(() -> access().flatMap(Access::jmx));
+    }
+
     default int nodeCount() {
         return datacenters().stream().mapToInt(Datacenter::nodeCount).sum();
     }

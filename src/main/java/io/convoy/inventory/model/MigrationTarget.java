@@ -54,6 +54,9 @@ public record MigrationTarget(
     /** The placeholder strategy that lets Convoy choose a strategy after it has inspected the Kafka cluster. */
     public static final String PROPOSED_KAFKA = "kafka-proposed";
 
+    /** The strategy that moves a Cassandra cluster into a new K8ssandraCluster. */
+    public static final String K8SSANDRA = "k8ssandra-new-cluster";
+
     /** The lowest value of the longest freeze and of the longest downtime. */
     public static final Duration SHORTEST_BOUND = Duration.ofSeconds(30);
 

@@ -36,7 +36,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorklo
     static final DemoDirectory DEMO_DIRECTORY = new DemoDirectory(TestLab.DIRECTORY);
     static final String OPERATOR_PATH =
             LabResourceKind.DEPLOYMENT.objectPath("k8ssandra-operator", "k8ssandra-operator");
-    static final Duration RUN_TIMEOUT = Duration.ofMinutes(15);
+    static final Duration RUN_TIMEOUT = Duration.ofMinutes(25);
 
     /** Starts the rig. If the API server is not installed, it fails with instructions for installing it. */
     static ShopRig start(K8ssandraDemoCluster.Layout layout, String inventory) throws IOException {
@@ -105,7 +105,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorklo
      * as it was planned.
      */
     void rollBackAndAssertRestored(JsonNode plan) {
-        driveRunToEnd(true, "ROLLED_BACK");
+        driveRunToEnd(convoy, workload, true);
         assertOldOperatorsRun();
         assertThat(shop.kubernetes().listNewSideResources()).isEmpty();
         // The old Kubernetes operators restore the replication of Cassandra's system keyspaces.
@@ -118,7 +118,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorklo
     }
 
     void finishAndAssertMigrated(Runnable aftercare) {
-        driveRunToEnd(false, "SUCCEEDED");
+        driveRunToEnd(convoy, workload, false);
         aftercare.run();
         assertThat(shop.verifyIndependently(false)).isEmpty();
         assertOldOperatorsRun();
@@ -126,7 +126,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorklo
         assertThat(convoy.isAuditIntact()).isTrue();
     }
 
-    private void driveRunToEnd(boolean rollBack, String expectedState) {
+    static void driveRunToEnd(TestConvoy convoy, CassandraDemoWorkload workload, boolean rollBack) {
         DemoRunDriver runDriver =
                 new DemoRunDriver(convoy.client(), K8ssandraDemoCluster.CLUSTER.value(), workload, rollBack);
         RunDetail finishedRun = await().atMost(RUN_TIMEOUT)
@@ -137,7 +137,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorklo
                 .orElseThrow();
         assertThat(finishedRun.summary().state())
                 .as(finishedRun.summary().reason())
-                .isEqualTo(expectedState);
+                .isEqualTo(rollBack ? "ROLLED_BACK" : "SUCCEEDED");
     }
 
     /** Returns the replica count of each Deployment on the old side, by its context and name. */

@@ -1,6 +1,8 @@
 package io.convoy.simulation.search;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -16,6 +18,21 @@ public record Fault(String name, List<Choice> parameters, Consumer<Chosen> actio
 
     public static Fault of(String name, Consumer<Chosen> action, Choice... parameters) {
         return new Fault(name, List.of(parameters), action, List.of());
+    }
+
+    /** Returns this fault with one of its parameters fixed. */
+    public Fault with(Choice parameter, String value) {
+        return new Fault(
+                name,
+                parameters.stream()
+                        .filter(other -> !other.name().equals(parameter.name()))
+                        .toList(),
+                chosen -> {
+                    Map<String, String> values = new HashMap<>(chosen.values());
+                    values.put(parameter.name(), value);
+                    action.accept(new Chosen(values));
+                },
+                laterSteps);
     }
 
     public Fault leadingTo(List<String> steps) {

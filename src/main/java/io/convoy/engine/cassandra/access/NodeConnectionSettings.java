@@ -48,8 +48,7 @@ public record NodeConnectionSettings(
     }
 
     /** Returns the socket factory for a node's JMX port, given the address by which its peers know it. */
-    public NodeSockets createJmxSockets(String address) {
-        Optional<Jmx> jmx = cluster.access().flatMap(Access::jmx);
+    public NodeSockets createJmxSockets(String address, Optional<Jmx> jmx) {
         Endpoint routedEndpoint = new Endpoint(
                 route().translateAddress(address), jmx.map(Jmx::port).orElse(Jmx.DEFAULT_PORT));
         Optional<Tls> tls = jmx.flatMap(Jmx::tls).map(jmxTls -> jmxTls.withFallbackStores(route().tls()));

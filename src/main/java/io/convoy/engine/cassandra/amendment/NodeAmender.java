@@ -154,7 +154,7 @@ final class NodeAmender {
                         peer.address(),
                         peer.datacenter(),
                         false,
-                        Optional.of(peer.hostId()).filter(id -> entry.stored().movesToKubernetes())))
+                        Optional.of(peer.hostId()).filter(id -> entry.stored().movesWithinKubernetes())))
                 .named("decommission-" + peer.address(), "Decommission " + peer.address())
                 .withReason("It joined the datacenter during the run.")
                 .notUndone("This step comes after the point of no return.");
@@ -264,7 +264,10 @@ final class NodeAmender {
     /** Pods get their addresses from Kubernetes, whatever the inventory says. */
     private boolean hasAddresses(String datacenter) {
         List<Node> nodes = entry.listNodes(datacenter);
-        return !entry.stored().movesToKubernetes()
+        boolean hasPods = lateSteps.findSources().containsKey(datacenter)
+                ? entry.stored().movesToKubernetes()
+                : entry.stored().movesWithinKubernetes();
+        return !hasPods
                 && !nodes.isEmpty()
                 && nodes.stream().allMatch(node -> node.address().isPresent());
     }

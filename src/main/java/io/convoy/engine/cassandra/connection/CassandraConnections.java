@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.access.NodeSockets;
 import io.convoy.engine.cassandra.model.Login;
 import io.convoy.engine.cassandra.model.Timeouts;
 import io.convoy.inventory.discovery.CredentialsPolicy;
+import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.tls.TlsContexts;
@@ -129,8 +130,10 @@ public class CassandraConnections implements AutoCloseable {
                 cluster,
                 endpoint -> sessions.openNode(
                         requireAllowedRoute(settings.createCqlSockets(endpoint)), loginCandidates.apply(cluster)),
-                address -> new JmxNode(
-                        createJmxTarget(cluster, address, settings.createJmxSockets(address)), executor, timeouts),
+                (address, jmx) -> new JmxNode(
+                        createJmxTarget(cluster, address, jmx, settings.createJmxSockets(address, jmx)),
+                        executor,
+                        timeouts),
                 () -> logins.platforms().listEndpoints(cluster),
                 members);
     }
@@ -151,10 +154,11 @@ public class CassandraConnections implements AutoCloseable {
                 .findObjection(sockets.listener().endpoint().host());
     }
 
-    private JmxNode.JmxTarget createJmxTarget(Cluster cluster, String address, NodeSockets sockets) {
+    private JmxNode.JmxTarget createJmxTarget(
+            Cluster cluster, String address, Optional<Access.Jmx> jmx, NodeSockets sockets) {
         // This reports an unreadable secret at once. Each connection reads it again, because it may have been rotated.
-        logins.findJmxLogin(cluster);
-        return new JmxNode.JmxTarget(address, sockets, () -> logins.findJmxLogin(cluster)
+        logins.findJmxLogin(jmx);
+        return new JmxNode.JmxTarget(address, sockets, () -> logins.findJmxLogin(jmx)
                 .or(() -> logins.platforms().findJmxLogin(cluster))
                 .filter(ignored -> findRouteViolation(sockets).isEmpty()));
     }

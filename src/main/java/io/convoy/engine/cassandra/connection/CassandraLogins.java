@@ -83,11 +83,8 @@ public final class CassandraLogins {
         return platforms;
     }
 
-    Optional<Login> findJmxLogin(Cluster cluster) {
-        return cluster.access()
-                .flatMap(Access::jmx)
-                .flatMap(Access.Jmx::credentials)
-                .map(credentials::resolveLogin);
+    Optional<Login> findJmxLogin(Optional<Access.Jmx> jmx) {
+        return jmx.flatMap(Access.Jmx::credentials).map(credentials::resolveLogin);
     }
 
     /** Returns whether the server can read the password of Convoy's own superuser. */

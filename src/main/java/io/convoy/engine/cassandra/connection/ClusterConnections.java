@@ -4,6 +4,7 @@ import io.convoy.common.base.HostResolver;
 import io.convoy.engine.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.engine.cassandra.model.CassandraVersion;
 import io.convoy.engine.cassandra.model.ClientConsistencyUsage;
+import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NodeDirectory;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,7 +29,7 @@ public final class ClusterConnections implements AutoCloseable {
 
     private final Cluster cluster;
     private final Function<Endpoint, CqlNode> openCql;
-    private final Function<String, JmxNode> openJmx;
+    private final BiFunction<String, Optional<Access.Jmx>, JmxNode> openJmx;
     private final Supplier<List<Endpoint>> platformEndpoints;
     private final NodeDirectory directory;
     private final ContactPoints contactPoints;
@@ -38,6 +40,7 @@ public final class ClusterConnections implements AutoCloseable {
     private final Map<String, JmxNode> jmxNodes = new ConcurrentHashMap<>();
     private final Map<String, CassandraVersion> versions = new ConcurrentHashMap<>();
     private final Map<String, NodeAccess.Memory> nodeMemories = new ConcurrentHashMap<>();
+    private final Set<String> newNodes = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates an instance without opening any connection yet.
@@ -49,7 +52,7 @@ public final class ClusterConnections implements AutoCloseable {
     ClusterConnections(
             Cluster cluster,
             Function<Endpoint, CqlNode> openCql,
-            Function<String, JmxNode> openJmx,
+            BiFunction<String, Optional<Access.Jmx>, JmxNode> openJmx,
             Supplier<List<Endpoint>> platformEndpoints,
             Supplier<List<Endpoint>> storedMembers) {
         this.cluster = cluster;
@@ -182,12 +185,23 @@ public final class ClusterConnections implements AutoCloseable {
         }
     }
 
+    /** Records a node's datacenter as the ring lists it, which decides how its JMX is reached. */
+    public void recordDatacenter(String address, String datacenter) {
+        if (!cluster.findJmx(true).equals(cluster.findJmx(false))
+                && cluster.newDatacenters().stream()
+                        .anyMatch(added -> added.name().equals(datacenter))
+                && newNodes.add(address)) {
+            closeJmx(address);
+        }
+    }
+
     public StorageService storageService(String address) {
         return new StorageService(jmxNode(address));
     }
 
     public JmxNode jmxNode(String address) {
-        return jmxNodes.computeIfAbsent(address, openJmx);
+        return jmxNodes.computeIfAbsent(
+                address, ignored -> openJmx.apply(address, cluster.findJmx(newNodes.contains(address))));
     }
 
     /**
@@ -198,6 +212,7 @@ public final class ClusterConnections implements AutoCloseable {
     public void updateRing(Map<String, Endpoint> ring) {
         contactPoints.updateMembers(ring);
         versions.keySet().retainAll(ring.keySet());
+        newNodes.retainAll(ring.keySet());
         nodeMemories.keySet().retainAll(ring.keySet());
         rangeCache.updateMembers(ring.keySet());
         Set<Endpoint> outsideRing = new HashSet<>(sessions.keySet());

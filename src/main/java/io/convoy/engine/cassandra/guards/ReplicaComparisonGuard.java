@@ -161,7 +161,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                 RunCode.NODES_DOWN,
                 context,
                 "No replica is removed while nodes are down. Start " + listAddresses(downNodes)
-                        + (context.cluster().movesToKubernetes()
+                        + (context.cluster().movesWithinKubernetes()
                                 ? ". If its cass-operator is paused, send POST /api/v0/lifecycle/start to the Management API of each restarted pod"
                                 : ""),
                 downNodes.stream().map(ReplicaRemoval::describeNodeLoss).toList(),

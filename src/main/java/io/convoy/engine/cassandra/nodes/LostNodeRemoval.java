@@ -62,8 +62,7 @@ final class LostNodeRemoval implements StepPreparation {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (!position.plan().strategy().equals(DatacenterMigration.STRATEGY)
-                || LostNode.listIn(context.notes()).isEmpty()) {
+        if (!hasLostMachines(position, context)) {
             return Optional.empty();
         }
         ClusterConnections cluster = connections.forCluster(context.cluster());
@@ -103,6 +102,13 @@ final class LostNodeRemoval implements StepPreparation {
                         && ring.findPeer(member.address()).isEmpty())
                 .findFirst()
                 .map(member -> repairNext(member, keyspaces, context));
+    }
+
+    /** Returns whether nodes were declared lost in a move of Cassandra whose old nodes no Kubernetes operator replaces. */
+    static boolean hasLostMachines(Position position, StepContext context) {
+        return (position.plan().strategy().equals(DatacenterMigration.STRATEGY)
+                        || context.cluster().movesFromMachinesToKubernetes())
+                && !LostNode.listIn(context.notes()).isEmpty();
     }
 
     /** Returns whether the datacenter that stays has all roles. By default, a datacenter has only one replica of each. */

@@ -2,7 +2,6 @@ package io.convoy.engine.cassandra.nodes;
 
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
-import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.ring.LostMember;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.CassandraCode;
@@ -28,8 +27,7 @@ final class LostNodeWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        if (!position.plan().strategy().equals(DatacenterMigration.STRATEGY)
-                || LostNode.listIn(context.notes()).isEmpty()) {
+        if (!LostNodeRemoval.hasLostMachines(position, context)) {
             return Optional.empty();
         }
         ClusterConnections cluster = connections.forCluster(context.cluster());

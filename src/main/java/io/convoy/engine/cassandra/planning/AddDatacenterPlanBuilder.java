@@ -172,7 +172,8 @@ public final class AddDatacenterPlanBuilder {
         List<StepDraft> drafts = new ArrayList<>();
         // Reaper, the repair scheduler, needs the new nodes as its seed hosts. K8ssandra is excluded, because there the
         // seed is a Kubernetes service name that Reaper's API cannot change.
-        if (SafetyPhase.hasReaper(migrations.get(0)) && !migrations.get(0).isOperatorManaged()) {
+        if (SafetyPhase.hasReaper(migrations.get(0))
+                && !migrations.get(0).cluster().movesWithinKubernetes()) {
             drafts.add(createReaperSeedsStep(migrations.get(0).targetName()));
         }
         migrations.forEach(migration -> drafts.addAll(new CutoverPhase(migration, policy).createSteps()));

@@ -57,11 +57,11 @@ final class CassandraFlows {
                 .orElse(ContactPoints.NATIVE_PORT);
         int newPort = settings.targetPort().orElse(oldPort);
         added.forEach(group -> flows.add(Group.CLIENTS.connectTo(group, newPort, Kind.CLIENT, "CQL")));
-        Optional<Access.Jmx> jmx = cluster.access().flatMap(Access::jmx);
-        String jmxPurpose = jmx.flatMap(Access.Jmx::command)
-                .map(command -> "JMX inside the tunnel " + command + "; open the tunnel's own port instead")
-                .orElse("JMX");
         for (Group group : all) {
+            Optional<Access.Jmx> jmx = cluster.findJmx(added.contains(group));
+            String jmxPurpose = jmx.flatMap(Access.Jmx::command)
+                    .map(command -> "JMX inside the tunnel " + command + "; open the tunnel's own port instead")
+                    .orElse("JMX");
             flows.add(Group.CONVOY.connectTo(
                     group, jmx.map(Access.Jmx::port).orElse(Access.Jmx.DEFAULT_PORT), Kind.MANAGEMENT, jmxPurpose));
             flows.add(Group.CONVOY.connectTo(group, added.contains(group) ? newPort : oldPort, Kind.MANAGEMENT, "CQL"));

@@ -31,12 +31,14 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     private final DatacenterMigration firstMigration;
     private final WorkRates rates;
     private final PlatformPhases platform;
+    private final ProvisionerNodeSteps machineSteps;
 
     PlatformNodeSteps(CassandraClusterMigration clusterMigration, PlanningPolicy policy, PlatformPhases platform) {
         this.clusterMigration = clusterMigration;
         this.firstMigration = clusterMigration.firstMigration();
         this.rates = policy.rates();
         this.platform = platform;
+        this.machineSteps = new ProvisionerNodeSteps(policy);
     }
 
     /**
@@ -46,7 +48,8 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     List<Finding> collectFindings() {
         List<Finding> findings = new ArrayList<>(platform.findings());
         firstMigration.existingDatacenters().stream()
-                .filter(datacenter -> firstMigration.observedTopology().isPresent())
+                .filter(datacenter -> firstMigration.observedTopology().isPresent()
+                        && firstMigration.cluster().movesWithinKubernetes())
                 .filter(datacenter -> !platform.datacenters().contains(datacenter))
                 .map(datacenter -> new Finding(
                         Finding.Severity.BLOCKER,
@@ -131,11 +134,14 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns the steps that delete the nodes of all old datacenters. They are deleted together, so the steps are
-     * returned for the last datacenter of the plan only and the list is empty for any other.
+     * Returns the steps that delete the old nodes. Machines are retired through the provisioner. The pods of all old
+     * datacenters are deleted together, so only the plan's last datacenter gets their steps.
      */
     @Override
     public List<StepDraft> retirementSteps(DatacenterMigration migration) {
+        if (migration.cluster().movesFromMachinesToKubernetes()) {
+            return machineSteps.retirementSteps(migration);
+        }
         DatacenterMigration lastMigration = clusterMigration
                 .datacenterMigrations()
                 .get(clusterMigration.datacenterMigrations().size() - 1);

@@ -176,8 +176,8 @@ final class RetirementPhase {
     private Optional<String> findPodHostId(String address) {
         return migration
                 .members()
-                .filter(member ->
-                        migration.isOperatorManaged() && member.address().equals(address))
+                .filter(member -> migration.cluster().movesWithinKubernetes()
+                        && member.address().equals(address))
                 .map(RingMember::hostId)
                 .findFirst();
     }

@@ -15,7 +15,7 @@ final class GeneralMigrationNotes {
 
     static List<Finding> collectNotes(DatacenterMigration migration, PlanningPolicy policy) {
         List<Finding> notes = new ArrayList<>();
-        if (!migration.isOperatorManaged()) {
+        if (!migration.cluster().movesWithinKubernetes()) {
             notes.add(PreflightCheck.note(
                     "settings",
                     "The new nodes inherit the old ones' settings, except for addresses, paths and the sizes that Cassandra"

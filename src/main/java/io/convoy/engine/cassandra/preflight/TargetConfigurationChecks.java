@@ -71,7 +71,7 @@ final class TargetConfigurationChecks {
         }
         String remedy =
                 "Choose " + sourceVersion + " or a later patch release of it, and upgrade before or after the move.";
-        if (migration.isOperatorManaged()) {
+        if (migration.cluster().movesWithinKubernetes()) {
             return Stream.of(PreflightCheck.blocker(
                     VERSION,
                     "The new K8ssandraCluster is a copy of the old one and keeps its version, " + sourceVersion + ".",
@@ -288,7 +288,7 @@ final class TargetConfigurationChecks {
                                 + source.find(choice.getKey()).orElse("no value")
                                 + ". This setting decides who has access, which requests succeed or where data is kept.",
                         "Make sure that the clients and the data allow it, then approve the plan."));
-        return migration.isOperatorManaged() && !chosenSettings.isEmpty()
+        return migration.cluster().movesWithinKubernetes() && !chosenSettings.isEmpty()
                 ? Stream.concat(
                         differences,
                         Stream.of(PreflightCheck.warning(

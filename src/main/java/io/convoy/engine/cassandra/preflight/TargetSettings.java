@@ -89,12 +89,14 @@ public final class TargetSettings {
 
     /**
      * Returns the settings that Convoy always specifies for the new nodes instead of letting them be inherited: the
-     * snitch and {@code num_tokens}. The map is empty if k8ssandra-operator manages the nodes or the ring was not
-     * observed.
+     * snitch and {@code num_tokens}. Pods that replace machines get only the snitch, because their template may choose the
+     * tokens. The map is empty if the old nodes are pods too, or the ring was not observed.
      */
     public Map<String, String> plannedSettings() {
         if (migration.isOperatorManaged()) {
-            return Map.of();
+            return migration.cluster().movesFromMachinesToKubernetes()
+                    ? Map.of(SettingKeys.SNITCH, GOSSIPING_SNITCH)
+                    : Map.of();
         }
         return migration
                 .observedTopology()
@@ -228,7 +230,7 @@ public final class TargetSettings {
                 .toList();
     }
 
-    private int tokensPerNode() {
+    public int tokensPerNode() {
         return Optional.ofNullable(chosenSettings().get(SettingKeys.TOKENS))
                 .flatMap(value -> parsePositiveInt(value, MAX_NUM_TOKENS))
                 .orElseGet(this::sourceTokensPerNode);

@@ -54,6 +54,7 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
         Ring ring = read(node);
         clusterConnections.updateRing(ring.cqlEndpoints());
         ring.peers().forEach(peer -> clusterConnections.recordVersion(peer.address(), peer.version()));
+        ring.peers().forEach(peer -> clusterConnections.recordDatacenter(peer.address(), peer.datacenter()));
         return ring;
     }
 

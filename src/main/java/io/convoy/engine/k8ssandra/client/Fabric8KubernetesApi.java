@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import io.convoy.common.base.Failures;
 import io.convoy.common.base.Json;
 import io.convoy.common.base.NeedsNoProof;
+import io.convoy.engine.k8ssandra.model.FieldManagers;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -34,7 +35,7 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
     private static final TypeReference<Map<String, Object>> TREE_TYPE = new TypeReference<>() {};
 
     /** The name under which the API server tracks the fields that Convoy owns. */
-    private static final String FIELD_MANAGER = "convoy";
+    private static final String FIELD_MANAGER = FieldManagers.CONVOY;
 
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;

@@ -4,7 +4,6 @@ import io.convoy.common.base.Deletable;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter.PodNode;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
-import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
@@ -15,8 +14,6 @@ import io.convoy.migration.provision.PlatformNodeDirectory;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -92,18 +89,8 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
                 .distinct()
                 .flatMap(place -> tryRead(() ->
                         side.find(ResourceKind.SECRET, place, found.cluster().superuserSecret()).stream()))
-                .flatMap(secret -> toLogin(secret).stream())
+                .flatMap(secret -> LoginSecret.toLogin(secret).stream())
                 .findFirst();
-    }
-
-    private static Optional<String> toLogin(Resource secret) {
-        return decodeSecretValue(secret, "username")
-                .flatMap(user -> decodeSecretValue(secret, "password").map(password -> user + ":" + password));
-    }
-
-    private static Optional<String> decodeSecretValue(Resource secret, String key) {
-        return secret.textAt("data", key)
-                .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     }
 
     private Stream<Pod> listPods(Cluster cluster) {

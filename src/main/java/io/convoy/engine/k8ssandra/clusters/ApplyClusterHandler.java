@@ -70,7 +70,9 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
                 side.api()
                         .apply(
                                 ResourceKind.K8SSANDRA_CLUSTER,
-                                PodSeeds.refresh(manifest, context.cluster(), sides.source()));
+                                sides.sourceIfAny()
+                                        .map(source -> PodSeeds.refresh(manifest, context.cluster(), source))
+                                        .orElse(manifest));
                 memory.set(new AppliedManifest(context.now()));
                 return Outcome.waiting("The K8ssandraCluster " + manifest.name() + " was applied", POLL_INTERVAL);
             }

@@ -4,6 +4,7 @@ import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesException;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
+import io.convoy.engine.k8ssandra.model.FieldManagers;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.guard.StepPrecondition;
@@ -15,7 +16,6 @@ import io.convoy.migration.plan.model.KubernetesStep.DeleteCluster;
 import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,9 +24,6 @@ import java.util.Optional;
  */
 @Singleton
 final class ClusterOwnerCheck implements StepPrecondition {
-
-    /** The name under which Convoy writes resources. */
-    private static final String FIELD_MANAGER = "convoy";
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
@@ -57,9 +54,8 @@ final class ClusterOwnerCheck implements StepPrecondition {
     }
 
     private static boolean isForeign(Resource cluster) {
-        List<Resource> writers = cluster.listAt("metadata", "managedFields");
-        return !writers.isEmpty()
-                && writers.stream().noneMatch(writer -> writer.textAt("manager").equals(Optional.of(FIELD_MANAGER)));
+        FieldManagers writers = FieldManagers.of(cluster);
+        return !writers.entries().isEmpty() && !writers.hasConvoy();
     }
 
     private static Outcome toOutcome(Step step, String finding) {

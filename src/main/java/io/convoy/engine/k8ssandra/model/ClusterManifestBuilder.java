@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Builds the K8ssandraCluster manifest for the new Kubernetes cluster.
@@ -19,13 +21,19 @@ import java.util.Map;
  * <li>It applies the user's template last, which overrides everything else.
  * </ol>
  *
- * @param sourceCluster the existing K8ssandraCluster
+ * @param sourceCluster the existing K8ssandraCluster, or one that was converted from the old nodes
  * @param location the namespace and name of the new resource
  */
 public record ClusterManifestBuilder(
         K8ssandraCluster sourceCluster, List<DatacenterSpecBuilder> datacenters, KubernetesAccess location) {
 
     private static final String RESET_PROGRESS_OPTION = "-Dcassandra.reset_bootstrap_progress=";
+    private static final List<String> METADATA_SECTIONS = List.of("labels", "annotations");
+
+    /** The annotations in which Convoy, kubectl and k8ssandra-operator record the state of one particular resource. */
+    private static final Pattern STATE_ANNOTATION = Pattern.compile(
+            "convoy\\.io/.*|kubectl\\.kubernetes\\.io/last-applied-configuration"
+                    + "|k8ssandra\\.io/(initial-system-replication|dc-replication|rebuild-dc|rebuild-src-dc|resource-hash)");
 
     public ClusterManifestBuilder {
         datacenters = List.copyOf(datacenters);
@@ -63,14 +71,38 @@ public record ClusterManifestBuilder(
                 new LinkedHashMap<>(sourceCluster.resource().childAt("spec").tree());
         spec.put("externalDatacenters", externalDatacenters);
         spec.put("cassandra", cassandra);
-        Map<String, Object> manifestTree =
-                new LinkedHashMap<>(MergePatch.apply(Map.of("spec", spec), extractSpec(template)));
-        manifestTree.put("apiVersion", ResourceKind.K8SSANDRA_CLUSTER.apiVersion());
-        manifestTree.put("kind", ResourceKind.K8SSANDRA_CLUSTER.kindName());
-        manifestTree.put("metadata", Map.of("name", location.cluster(), "namespace", location.namespace()));
-        return location.standardRebuild()
-                ? withResumableRebuild(new Resource(manifestTree))
-                : new Resource(manifestTree);
+        Resource manifest = toManifest(
+                location.cluster(),
+                location.namespace(),
+                template,
+                new Resource(MergePatch.apply(Map.of("spec", spec), extractSpec(template))).childAt("spec"));
+        return location.standardRebuild() ? withResumableRebuild(manifest) : manifest;
+    }
+
+    /** Returns a K8ssandraCluster with the labels and annotations of {@code labelled}, except those that record state. */
+    public static Resource toManifest(String name, String namespace, Resource labelled, Resource spec) {
+        Map<String, Object> metadata = new TreeMap<>(Map.of("name", name, "namespace", namespace));
+        for (String section : METADATA_SECTIONS) {
+            Map<String, Object> entries =
+                    new TreeMap<>(labelled.childAt("metadata", section).tree());
+            entries.keySet().removeIf(STATE_ANNOTATION.asMatchPredicate());
+            if (!entries.isEmpty()) {
+                metadata.put(section, entries);
+            }
+        }
+        return new Resource(new TreeMap<>(Map.of(
+                "apiVersion",
+                ResourceKind.K8SSANDRA_CLUSTER.apiVersion(),
+                "kind",
+                ResourceKind.K8SSANDRA_CLUSTER.kindName(),
+                "metadata",
+                metadata,
+                "spec",
+                spec.tree())));
+    }
+
+    public static boolean hasLabelsOrAnnotations(Resource manifest) {
+        return METADATA_SECTIONS.stream().anyMatch(section -> manifest.hasValueAt("metadata", section));
     }
 
     /**

@@ -123,11 +123,13 @@ public record K8ssandraCluster(Resource resource) {
     }
 
     /**
-     * Returns whether this K8ssandraCluster exists in Kubernetes. It does not if {@link PlainDatacenterConverter} built
-     * it from standalone CassandraDatacenters.
+     * Returns whether this K8ssandraCluster exists in Kubernetes. It does not if it was converted from standalone
+     * CassandraDatacenters or from machines.
      */
     public boolean existsAsResource() {
-        return !resource.textAt("kind").equals(Optional.of(ResourceKind.CASSANDRA_DATACENTER.kindName()));
+        return resource.textAt("kind")
+                .map(ResourceKind.K8SSANDRA_CLUSTER.kindName()::equals)
+                .orElse(true);
     }
 
     public boolean hasMedusa() {

@@ -1,7 +1,9 @@
 package io.convoy.engine.k8ssandra.planning;
 
+import io.convoy.engine.k8ssandra.model.ClusterManifestBuilder;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
+import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.KubernetesStep.AwaitCluster;
 import io.convoy.migration.plan.model.KubernetesStep.AwaitReaper;
 import io.convoy.migration.plan.model.KubernetesStep.BackUpDatacenter;
@@ -51,6 +53,15 @@ final class AftercareSteps {
                     .anyMatch(datacenter -> datacenter.metricsPort().isPresent())) {
                 steps.add(aftercareStep("scrape-metrics", "Ask the new pods for their metrics", new ScrapeMetrics())
                         .withReason("No alert fires for a node that has no metrics."));
+            }
+            if (migration.isFromMachines() || ClusterManifestBuilder.hasLabelsOrAnnotations(cluster.resource())) {
+                steps.add(
+                        aftercareStep(
+                                        "hand-over",
+                                        "Hand " + cluster.name() + " over to its owners",
+                                        new KubernetesStep.HandOverCluster(cluster.name()))
+                                .withReason(
+                                        "While Convoy owns the fields, a server-side apply by Helm or a GitOps tool can neither change nor remove them."));
             }
         });
         List<Release> releases = listOldReleases(migration);

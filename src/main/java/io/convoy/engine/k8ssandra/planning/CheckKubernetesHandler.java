@@ -12,7 +12,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 
-/** Repeats the planning checks on both Kubernetes clusters. A blocking finding stops the run until it is resolved. */
+/** Repeats the planning checks on the Kubernetes clusters. A blocking finding stops the run until it is resolved. */
 @Singleton
 final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> {
 
@@ -33,8 +33,9 @@ final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> 
             List<Finding> findings = KubernetesFindings.of(migration);
             String blockers = KubernetesFindings.describeBlockers(findings);
             return blockers.isEmpty()
-                    ? Outcome.done("Saw " + describeSide(snapshot.source()) + " and " + describeSide(snapshot.target())
-                            + ", and no blocker")
+                    ? Outcome.done(
+                            "Saw " + (migration.isFromMachines() ? "" : describeSide(snapshot.source()) + " and ")
+                                    + describeSide(snapshot.target()) + ", and no blocker")
                     : new Outcome.Blocked(RunCode.PREFLIGHT_BLOCKED, blockers, BLOCKED_POLL_INTERVAL);
         });
     }

@@ -5,25 +5,28 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.common.base.SecretReference;
 import io.convoy.engine.k8ssandra.client.KubernetesException;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
+import io.convoy.engine.k8ssandra.model.MergePatch;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.PlatformPhases;
 import io.convoy.migration.plan.review.DatacenterPlanner;
 import io.convoy.migration.plan.review.Planner;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Plans the migration of a K8ssandra cluster to another Kubernetes cluster, by inserting the Kubernetes steps into the
+ * Plans the migration of a Cassandra cluster into a new K8ssandraCluster, by inserting the Kubernetes steps into the
  * Cassandra datacenter plan.
  */
 @Singleton
@@ -57,7 +60,17 @@ final class K8ssandraPlanner implements Planner {
     @Override
     public List<Fact> readFactsFor(ChangePlan plan, Cluster cluster) {
         return datacenterPlanner.readFactsFor(
-                plan, cluster, buildPhases(cluster, template -> PodSeeds.keepPlanned(template, plan)));
+                plan,
+                cluster,
+                buildPhases(cluster, template -> PodSeeds.keepPlanned(dropIgnoredMetadata(template, plan), plan)));
+    }
+
+    /** Releases up to 0.3.0 ignored a template's metadata, and their plans must stay valid. They have no handover. */
+    static Resource dropIgnoredMetadata(Resource template, ChangePlan plan) {
+        if (plan.steps().stream().anyMatch(step -> step.apply() instanceof KubernetesStep.HandOverCluster)) {
+            return template;
+        }
+        return new Resource(MergePatch.apply(template.tree(), Collections.singletonMap("metadata", null)));
     }
 
     @Override
@@ -70,7 +83,7 @@ final class K8ssandraPlanner implements Planner {
      * steps from the inventory alone and adds a finding that blocks the plan.
      */
     private PlatformPhases buildPhases(Cluster cluster, UnaryOperator<Resource> adaptTemplate) {
-        KubernetesSides.requireAccessSettings(cluster);
+        KubernetesSides.requireTargetAccess(cluster);
         try {
             return KubernetesPhases.of(stateReader.readMigration(cluster, adaptTemplate.apply(loadTemplate(cluster))));
         } catch (KubernetesException e) {

@@ -6,6 +6,7 @@ import io.convoy.engine.k8ssandra.model.GitOpsOwner;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.PlainDatacenterConverter;
+import io.convoy.engine.k8ssandra.model.PlainTextSecretFinder;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.DatacenterSnapshot;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.SideSnapshot;
@@ -45,10 +46,16 @@ final class KubernetesFindings {
     static List<Finding> of(KubernetesMigration migration) {
         KubernetesFindings checks = new KubernetesFindings(migration);
         migration.snapshot().ifPresent(snapshot -> {
-            checks.checkPermissions(snapshot.source(), migration.sourceAccess() + "");
+            if (!migration.isFromMachines()) {
+                checks.checkPermissions(snapshot.source(), migration.sourceAccess() + "");
+            }
             checks.checkPermissions(snapshot.target(), migration.targetAccess() + "");
             checks.findings.addAll(OperatorChecks.findProblems(migration, snapshot));
-            checks.checkSourceCluster();
+            if (migration.isFromMachines()) {
+                checks.checkMachines();
+            } else {
+                checks.checkSourceCluster();
+            }
             checks.checkTargetSide(snapshot);
             checks.findings.addAll(snapshot.prerequisites().findings());
         });
@@ -62,6 +69,11 @@ final class KubernetesFindings {
                     "For " + location + " Convoy may not: " + String.join(", ", side.missingPermissions()) + ".",
                     "Bind the role of k8s/rbac to Convoy's user there.");
         }
+    }
+
+    private void checkMachines() {
+        findings.addAll(MachineSourceChecks.findProblems(migration));
+        migration.sourceCluster().ifPresent(ring -> ring.datacenters().forEach(this::checkSourceDatacenter));
     }
 
     private void checkSourceCluster() {
@@ -279,7 +291,9 @@ final class KubernetesFindings {
             checkDatacenterKeys();
             findings.addAll(RingCompatibilityChecks.findIncompatibilities(
                     migration, migration.sourceCluster().orElseThrow(), new K8ssandraCluster(manifest)));
-            if (migration.targetAccess().hasSameNamespaceAndContext(migration.sourceAccess())) {
+            checkPruning(manifest);
+            if (!migration.isFromMachines()
+                    && migration.targetAccess().hasSameNamespaceAndContext(migration.sourceAccess())) {
                 addBlocker(
                         "cluster " + migration.targetAccess(),
                         "Old and new cluster are in the same namespace of the same Kubernetes cluster, and share their"
@@ -297,10 +311,28 @@ final class KubernetesFindings {
         }
         addNote(
                 "network",
-                "Convoy cannot see whether the new pods reach the old ones on the storage port (7000, or 7001 with"
+                "Convoy cannot see whether the new pods reach the old "
+                        + (migration.isFromMachines() ? "nodes" : "ones") + " on the storage port (7000, or 7001 with"
                         + " encryption), and the other way round.",
                 "Try it from a pod of the new side before you approve: nc -vz "
                         + migration.chooseSeeds().stream().findFirst().orElse("ADDRESS") + " 7000");
+    }
+
+    /** Before version 3, Argo CD tracks its resources by {@code app.kubernetes.io/instance}. */
+    private void checkPruning(Resource manifest) {
+        boolean isTracked = manifest.findAnnotation("argocd.argoproj.io/tracking-id")
+                .or(() -> manifest.findLabel("argocd.argoproj.io/instance"))
+                .or(() -> manifest.findLabel("app.kubernetes.io/instance"))
+                .isPresent();
+        if (isTracked
+                && !manifest.findAnnotation("argocd.argoproj.io/sync-options")
+                        .orElse("")
+                        .contains("Prune=false")) {
+            addWarning(
+                    "pruning",
+                    "By the template's labels or annotations, Argo CD may take the new K8ssandraCluster for its own, and delete it with its data while the repository lacks it.",
+                    "If you use Argo CD, add the annotation argocd.argoproj.io/sync-options: Prune=false to the template.");
+        }
     }
 
     private void checkTargetDatacenter(DatacenterSnapshot datacenter, boolean clusterExists) {

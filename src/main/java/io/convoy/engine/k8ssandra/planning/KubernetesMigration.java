@@ -14,6 +14,7 @@ import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.plan.review.RingDescription;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,15 +23,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The input of a K8ssandra plan. The source K8ssandraCluster is replaced by a new one on another Kubernetes cluster,
- * which joins the same Cassandra ring.
+ * The input of a K8ssandra plan. A new K8ssandraCluster joins the ring of an old one or of machines, and replaces them.
  *
  * @param snapshot the state of the source and target Kubernetes clusters, or empty if an API server could not be read
  * @param template the user's overrides for the new K8ssandraCluster resource
  */
 record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapshot, Resource template) {
 
-    static final String STRATEGY = "k8ssandra-new-cluster";
+    static final String STRATEGY = MigrationTarget.K8SSANDRA;
 
     /** Rejects a cluster whose target has no datacenters, or has one that replaces no source datacenter. */
     KubernetesMigration {
@@ -56,6 +56,15 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
                 .toList();
     }
 
+    boolean isFromMachines() {
+        return cluster.movesFromMachinesToKubernetes();
+    }
+
+    Optional<RingDescription> ring() {
+        return snapshot.flatMap(KubernetesSnapshot::ring);
+    }
+
+    /** Returns the old cluster's location, which machines do not have. */
     KubernetesAccess sourceAccess() {
         return cluster.access().flatMap(access -> access.kubernetes()).orElseThrow();
     }
@@ -68,7 +77,8 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
     }
 
     Optional<K8ssandraCluster> sourceCluster() {
-        return snapshot.flatMap(observed -> observed.source().cluster());
+        return snapshot.flatMap(observed -> observed.source().cluster())
+                .or(() -> ring().map(ring -> RingConverter.convert(ring, targetAccess())));
     }
 
     List<DatacenterSnapshot> sourceDatacenters() {
@@ -141,9 +151,9 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
      * restarts.
      */
     List<String> chooseSeeds() {
-        return sourceDatacenters().stream()
+        return ring().map(RingDescription::seeds).orElseGet(() -> sourceDatacenters().stream()
                 .flatMap(datacenter -> PodSeeds.choose(datacenter.nodes()))
-                .toList();
+                .toList());
     }
 
     /**

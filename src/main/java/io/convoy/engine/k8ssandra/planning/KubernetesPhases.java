@@ -7,6 +7,7 @@ import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.DatacenterSnapshot;
+import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.plan.model.Fact;
@@ -76,12 +77,7 @@ final class KubernetesPhases {
         KubernetesPhases phases = new KubernetesPhases(migration);
         return new PlatformPhases(
                 KubernetesMigration.STRATEGY,
-                "The cluster moves from " + migration.sourceAccess() + " to " + migration.targetAccess()
-                        + " on Kubernetes. "
-                        + (phases.controlPlaneOperators().isEmpty()
-                                ? ""
-                                : "While it does, the old k8ssandra-operator is paused. ")
-                        + "The old cass-operator keeps replacing lost pods until the old nodes leave.",
+                phases.summarize(),
                 KubernetesFindings.of(migration),
                 phases.facts(),
                 migration.knownDatacenters(),
@@ -94,11 +90,22 @@ final class KubernetesPhases {
                         .isPresent(),
                 List.of(phases.detachStep()),
                 phases.cassOperatorPauses(),
-                phases.retirementSteps(),
+                migration.isFromMachines() ? List.of() : phases.retirementSteps(),
                 AftercareSteps.of(migration),
                 migration.targetAccess().standardRebuild()
                         ? Optional.of(new StandardRebuild(migration))
                         : Optional.empty());
+    }
+
+    private String summarize() {
+        if (migration.isFromMachines()) {
+            return "The cluster moves from machines to " + migration.targetAccess()
+                    + " on Kubernetes. The old nodes' settings serve as the old spec, from which the new one is derived. The provisioner retires the machines.";
+        }
+        return "The cluster moves from " + migration.sourceAccess() + " to " + migration.targetAccess()
+                + " on Kubernetes. "
+                + (controlPlaneOperators().isEmpty() ? "" : "While it does, the old k8ssandra-operator is paused. ")
+                + "The old cass-operator keeps replacing lost pods until the old nodes leave.";
     }
 
     /**
@@ -107,11 +114,13 @@ final class KubernetesPhases {
      */
     private List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
-        facts.add(new Fact("kubernetes.old", migration.sourceAccess().toString(), Weight.BINDING));
+        Optional<KubernetesAccess> source = migration.cluster().access().flatMap(Access::kubernetes);
+        facts.add(new Fact(
+                "kubernetes.old", source.map(KubernetesAccess::toString).orElse("none"), Weight.BINDING));
         facts.add(new Fact("kubernetes.new", migration.targetAccess().toString(), Weight.BINDING));
-        addContextsFact("kubernetes.old.contexts", migration.sourceAccess(), facts);
+        source.ifPresent(access -> addContextsFact("kubernetes.old.contexts", access, facts));
         addContextsFact("kubernetes.new.contexts", migration.targetAccess(), facts);
-        migration.snapshot().ifPresent(snapshot -> {
+        migration.snapshot().filter(snapshot -> source.isPresent()).ifPresent(snapshot -> {
             facts.add(new Fact(
                     "kubernetes.operators",
                     String.join(
@@ -121,8 +130,11 @@ final class KubernetesPhases {
                                     .toList()),
                     Weight.BINDING));
             facts.add(new Fact("kubernetes.old.software", describeSoftware(snapshot.source()), Weight.INFORMATIVE));
-            facts.add(new Fact("kubernetes.new.software", describeSoftware(snapshot.target()), Weight.INFORMATIVE));
         });
+        migration
+                .snapshot()
+                .ifPresent(snapshot -> facts.add(
+                        new Fact("kubernetes.new.software", describeSoftware(snapshot.target()), Weight.INFORMATIVE)));
         migration
                 .manifest()
                 .ifPresent(manifest -> facts.add(new Fact(
@@ -201,8 +213,10 @@ final class KubernetesPhases {
         steps.add(StepDraft.of(
                         "preflight",
                         "check-kubernetes",
-                        "Check both Kubernetes clusters",
-                        new CheckKubernetes(),
+                        migration.isFromMachines()
+                                ? "Check the new Kubernetes cluster"
+                                : "Check both Kubernetes clusters",
+                        new CheckKubernetes(migration.isFromMachines() ? Optional.of(true) : Optional.empty()),
                         SHORT_STEP_DURATION)
                 .withReason("A permission, an operator or a storage class that is missing would stop the run halfway.")
                 .notUndone("This step changes nothing."));

@@ -10,14 +10,20 @@ import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.migration.plan.model.KubernetesStep.Operator;
 import io.convoy.migration.plan.model.KubernetesStep.ResourceCopy;
+import io.convoy.migration.plan.review.RingDescription;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The state of the Kubernetes clusters of a migration's source (old side) and target (new side) at one moment. */
-record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisites prerequisites) {
+/**
+ * The state of the Kubernetes clusters of a migration's source (old side) and target (new side) at one moment.
+ *
+ * @param ring the old nodes if they are machines that could be read; {@code source} is then empty
+ */
+record KubernetesSnapshot(
+        SideSnapshot source, Optional<RingDescription> ring, SideSnapshot target, Prerequisites prerequisites) {
 
     /**
      * The Kubernetes state of a migration's source or target: its control plane, which holds the K8ssandraCluster, and

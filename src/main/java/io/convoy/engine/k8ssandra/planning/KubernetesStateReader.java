@@ -23,6 +23,8 @@ import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.SideSnapshot;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.migration.plan.model.KubernetesStep.Place;
+import io.convoy.migration.plan.review.RingDescription;
+import io.convoy.migration.plan.review.RingReader;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +40,10 @@ import java.util.function.BiFunction;
 final class KubernetesStateReader {
 
     private final KubernetesClients kubernetesClients;
+    private final RingReader ringReader;
 
-    KubernetesStateReader(KubernetesClients kubernetesClients) {
+    KubernetesStateReader(KubernetesClients kubernetesClients, RingReader ringReader) {
+        this.ringReader = ringReader;
         this.kubernetesClients = kubernetesClients;
     }
 
@@ -51,22 +55,26 @@ final class KubernetesStateReader {
      */
     KubernetesMigration readMigration(Cluster cluster, Resource template) {
         KubernetesSides sides = KubernetesSides.of(cluster, kubernetesClients);
-        PermissionCheck source = new PermissionCheck(sides.source());
+        Optional<PermissionCheck> source = sides.sourceIfAny().map(PermissionCheck::new);
         PermissionCheck target = new PermissionCheck(sides.target());
-        SideSnapshot sourceSnapshot = readSource(source);
+        SideSnapshot sourceSnapshot =
+                source.map(KubernetesStateReader::readSource).orElse(SideSnapshot.UNREAD);
+        Optional<RingDescription> ring = source.isPresent() ? Optional.empty() : ringReader.describeRing(cluster);
         KubernetesMigration draft = new KubernetesMigration(
                 cluster,
-                Optional.of(new KubernetesSnapshot(sourceSnapshot, SideSnapshot.UNREAD, Prerequisites.NONE)),
+                Optional.of(new KubernetesSnapshot(sourceSnapshot, ring, SideSnapshot.UNREAD, Prerequisites.NONE)),
                 template);
         SideSnapshot targetSnapshot = readTarget(target, draft);
         Prerequisites prerequisites = draft.manifest()
-                .map(manifest -> new PrerequisiteReader(source, target, draft)
+                .map(manifest -> new PrerequisiteReader(source, target, draft, ringReader)
                         .read(new K8ssandraCluster(manifest), targetSnapshot))
                 .orElse(Prerequisites.NONE);
         return new KubernetesMigration(
                 cluster,
                 Optional.of(new KubernetesSnapshot(
-                        withMissingPermissions(sourceSnapshot, source),
+                        source.map(access -> withMissingPermissions(sourceSnapshot, access))
+                                .orElse(sourceSnapshot),
+                        ring,
                         withMissingPermissions(targetSnapshot, target),
                         prerequisites)),
                 template);

@@ -1,6 +1,7 @@
 package io.convoy.engine.k8ssandra.planning;
 
 import io.convoy.engine.k8ssandra.client.KubernetesException;
+import io.convoy.engine.k8ssandra.client.LoginSecret;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
@@ -12,6 +13,7 @@ import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import io.convoy.migration.plan.model.KubernetesStep.Place;
 import io.convoy.migration.plan.model.KubernetesStep.ResourceCopy;
+import io.convoy.migration.plan.review.RingReader;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,19 +27,25 @@ import java.util.stream.Stream;
  * side), and checks with a dry run that the target (new side) accepts the manifest. An instance is used once.
  *
  * <p>Login secrets and the MedusaConfiguration are copied to the control plane. The Secrets and ConfigMaps that the
- * pods use are copied to each data plane.
+ * pods use are copied to each data plane. If the source is on machines, all of them must exist on the new side.
  */
 final class PrerequisiteReader {
 
     private static final String TEMPLATE = "the template of target.access.kubernetes";
 
-    private final PermissionCheck source;
+    private final Optional<PermissionCheck> source;
     private final PermissionCheck target;
     private final KubernetesMigration migration;
+    private final RingReader ringReader;
     private final Map<String, ResourceCopy> copies = new LinkedHashMap<>();
     private final Set<Finding> findings = new LinkedHashSet<>();
 
-    PrerequisiteReader(PermissionCheck source, PermissionCheck target, KubernetesMigration migration) {
+    PrerequisiteReader(
+            Optional<PermissionCheck> source,
+            PermissionCheck target,
+            KubernetesMigration migration,
+            RingReader ringReader) {
+        this.ringReader = ringReader;
         this.source = source;
         this.target = target;
         this.migration = migration;
@@ -46,21 +54,25 @@ final class PrerequisiteReader {
     Prerequisites read(K8ssandraCluster planned, SideSnapshot targetSide) {
         Place home = target.side().home();
         List<Place> oldPlaces = Stream.concat(
-                        Stream.of(source.side().home()),
+                        findOldHome().stream(),
                         migration.sourceDatacenters().stream()
                                 .map(datacenter -> datacenter.location().place()))
                 .distinct()
                 .toList();
         // Only the superuser's secret is required. Another login secret may be missing because the old cluster has no
         // Reaper or Medusa, and k8ssandra-operator then generates it.
-        planned.loginSecrets()
-                .forEach(name ->
-                        addCopy(ResourceKind.SECRET, name, oldPlaces, home, !name.equals(planned.superuserSecret())));
+        if (source.isPresent()) {
+            planned.loginSecrets()
+                    .forEach(name -> addCopy(
+                            ResourceKind.SECRET, name, oldPlaces, home, !name.equals(planned.superuserSecret())));
+        } else if (planned.isAuthenticationEnabled() && !planned.loginSecrets().isEmpty()) {
+            checkSuperuser(planned.superuserSecret(), home);
+        }
         List<ResourceReference> storageSecrets = planned.medusaConfiguration()
                 .flatMap(name -> addCopy(
                         ResourceKind.MEDUSA_CONFIGURATION,
                         name,
-                        List.of(source.side().home()),
+                        findOldHome().stream().toList(),
                         home,
                         false))
                 .map(configuration -> ResourceReference.listIn(configuration.childAt("spec")))
@@ -74,6 +86,28 @@ final class PrerequisiteReader {
             dryRun(planned.resource());
         }
         return new Prerequisites(List.copyOf(copies.values()), List.copyOf(findings));
+    }
+
+    private Optional<Place> findOldHome() {
+        return source.map(access -> access.side().home());
+    }
+
+    /** cass-operator writes the secret's login into the ring after the point of no return, which must change no role. */
+    private void checkSuperuser(String secret, Place home) {
+        target.find(ResourceKind.SECRET, home, secret)
+                .flatMap(LoginSecret::toLogin)
+                .map(login -> ringReader
+                        .findSuperuserProblem(migration.cluster(), login)
+                        .map(problem -> "Its login does not work in the ring: " + problem + "."))
+                .orElseGet(
+                        () -> Optional.of("Convoy sees no such secret with a username and a password in " + home + "."))
+                .ifPresent(
+                        problem -> findings.add(
+                                new Finding(
+                                        Severity.BLOCKER,
+                                        "Secret " + secret,
+                                        problem,
+                                        "Store the login of an existing superuser under its keys username and password. cass-operator later gives that role the secret's password.")));
     }
 
     private void addReference(ResourceReference reference, DatacenterSnapshot datacenter) {
@@ -91,8 +125,8 @@ final class PrerequisiteReader {
                                         old,
                                         new Place(
                                                 old.context(),
-                                                source.side().home().namespace()))),
-                        Stream.of(source.side().home()))
+                                                migration.sourceAccess().namespace()))),
+                        findOldHome().stream())
                 .distinct()
                 .toList();
         addCopy(reference.kind(), reference.name(), oldPlaces, place, reference.isOptional());
@@ -114,7 +148,7 @@ final class PrerequisiteReader {
             ResourceKind kind, String name, List<Place> oldPlaces, Place destination, boolean isOptional) {
         Optional<Resource> existing = target.find(kind, destination, name);
         for (Place place : oldPlaces) {
-            Optional<Resource> original = source.find(kind, place, name);
+            Optional<Resource> original = source.flatMap(access -> access.find(kind, place, name));
             if (original.isPresent()) {
                 ResourceCopy copy = new ResourceCopy(kind.kindName(), name, place, destination);
                 copies.putIfAbsent(copy.toString(), copy);

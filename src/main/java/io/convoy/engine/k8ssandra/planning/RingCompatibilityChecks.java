@@ -5,6 +5,7 @@ import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
+import io.convoy.migration.plan.review.RingDescription;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -41,8 +42,10 @@ final class RingCompatibilityChecks {
                                 .orElse("Murmur3Partitioner")
                                 .replaceFirst(".*\\.", ""))),
                         checkExternalDatacenters(migration, target),
-                        migration.chooseSeeds().isEmpty() ? Stream.<Finding>empty() : checkSeeds(target),
-                        checkTokenCollision(source, target),
+                        migration.chooseSeeds().isEmpty() && !migration.isFromMachines()
+                                ? Stream.<Finding>empty()
+                                : checkSeeds(target),
+                        checkTokenCollision(migration, source, target),
                         migration.targetDatacenters().stream()
                                 .flatMap(plannedDatacenter -> checkReplacement(plannedDatacenter, source, target)))
                 .flatMap(findings -> findings)
@@ -94,11 +97,16 @@ final class RingCompatibilityChecks {
 
     /**
      * Reports a collision if the old and the new k8ssandra-operator both compute initial tokens. Neither knows the
-     * other's tokens, so both would start their first datacenter at the lowest token.
+     * other's tokens, so both would start their first datacenter at the lowest token. Machines may own it too.
      */
-    private static Stream<Finding> checkTokenCollision(K8ssandraCluster source, K8ssandraCluster target) {
+    private static Stream<Finding> checkTokenCollision(
+            KubernetesMigration migration, K8ssandraCluster source, K8ssandraCluster target) {
+        boolean isLowestTokenTaken = migration
+                .ring()
+                .map(RingDescription::ownsLowestToken)
+                .orElseGet(() -> source.existsAsResource() && hasComputedTokens(source));
         return reportIf(
-                source.existsAsResource() && hasComputedTokens(source) && hasComputedTokens(target),
+                isLowestTokenTaken && hasComputedTokens(target),
                 Severity.BLOCKER,
                 "num_tokens",
                 "Below " + MIN_RANDOM_TOKENS

@@ -36,7 +36,9 @@ public final class EntryChanges {
 
     /** Returns why no amendment can give the run the requested entry, without reading the cluster. */
     public static Optional<String> findRefusal(Cluster stored, Cluster requested) {
-        if (stored.kind() != requested.kind() || stored.movesToKubernetes() != requested.movesToKubernetes()) {
+        if (stored.kind() != requested.kind()
+                || stored.movesToKubernetes() != requested.movesToKubernetes()
+                || stored.movesWithinKubernetes() != requested.movesWithinKubernetes()) {
             return Optional.of("an amendment cannot change the kind of cluster or platform");
         }
         List<String> fields = FieldChange.between(ClusterDocument.of(stored), ClusterDocument.of(requested)).stream()

@@ -7,6 +7,7 @@ import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
 import io.convoy.migration.plan.document.StepDescription.ClientImpact;
 import io.convoy.migration.plan.document.StepDescription.ResidualRisk;
+import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.migration.plan.model.KubernetesStep.AwaitCluster;
 import io.convoy.migration.plan.model.KubernetesStep.AwaitReaper;
@@ -49,10 +50,14 @@ final class KubernetesStepDescriptions {
     static final List<StepDescription<?>> ALL = List.of(
             new StepDescription<>(
                     CheckKubernetes.class,
-                    s ->
-                            "Both Kubernetes clusters answer, Convoy has the permissions that this plan needs, and no blocker"
-                                    + " was found.",
-                    s -> "kubectl $OLD get k8ssandraclusters,cassandradatacenters; kubectl $NEW auth can-i --list",
+                    s -> (s.fromMachines().orElse(false)
+                                    ? "The new Kubernetes cluster answers"
+                                    : "Both Kubernetes clusters answer")
+                            + ", Convoy has the permissions that this plan needs, and no blocker" + " was found.",
+                    s -> (s.fromMachines().orElse(false)
+                                    ? ""
+                                    : "kubectl $OLD get k8ssandraclusters,cassandradatacenters; ")
+                            + "kubectl $NEW auth can-i --list",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -149,6 +154,14 @@ final class KubernetesStepDescriptions {
                     s -> "k8ssandra-operator has reconciled " + code(s.name()) + " without an error.",
                     s -> "kubectl $NEW get k8ssandracluster " + s.name()
                             + " -o jsonpath='{.status.error} {.status.observedGeneration} {.metadata.generation}'",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    KubernetesStep.HandOverCluster.class,
+                    s -> "Convoy owns no field of the K8ssandraCluster " + code(s.name())
+                            + ", whose `spec` is unchanged.",
+                    s -> "kubectl $NEW patch k8ssandracluster " + s.name()
+                            + " --type merge --patch-file FILE, with metadata.managedFields without the manager convoy",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 public sealed interface KubernetesStep extends Step {
 
     /**
-     * Checks that both Kubernetes clusters respond, grant the permissions that the plan needs, and have no blocking
+     * Checks that the Kubernetes clusters respond, grant the permissions that the plan needs, and have no blocking
      * findings.
+     *
+     * @param fromMachines true if only the target is on Kubernetes
      */
-    record CheckKubernetes() implements KubernetesStep {
+    record CheckKubernetes(Optional<Boolean> fromMachines) implements KubernetesStep {
         @Override
         public StepTraits traits() {
             return StepTraits.NONE;
@@ -271,6 +273,14 @@ public sealed interface KubernetesStep extends Step {
      * k8ssandra-operator would add the old datacenters back to the replication of the system keyspaces.
      */
     record DetachCluster(String name) implements KubernetesStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
+
+    /** Gives up Convoy's ownership of the new K8ssandraCluster's fields, so that another tool can change them. */
+    record HandOverCluster(String name) implements KubernetesStep {
         @Override
         public StepTraits traits() {
             return StepTraits.NONE;

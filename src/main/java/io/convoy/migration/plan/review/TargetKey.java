@@ -29,6 +29,7 @@ record TargetKey(
         /** The migration does not use the key, but stores it as the cluster's own setting when it has succeeded. */
         AFTERWARDS,
         IF_REPLACING,
+        IF_FROM_MACHINES,
         IF_CONSISTENT_REBUILD,
         IF_ZOOKEEPER,
         IF_KRAFT,
@@ -46,6 +47,7 @@ record TargetKey(
                             .flatMap(TargetKeys::findKubernetes)
                             .filter(KubernetesAccess::standardRebuild)
                             .isEmpty();
+                case IF_FROM_MACHINES -> cluster.movesFromMachinesToKubernetes();
                 case IF_ZOOKEEPER -> usesZooKeeper(cluster);
                 case IF_NEW_BROKERS -> ExistingTarget.of(cluster).isEmpty();
                 case IF_KRAFT -> !usesZooKeeper(cluster);

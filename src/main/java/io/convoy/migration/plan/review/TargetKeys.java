@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 public final class TargetKeys implements PlanCheck {
 
     private static final String CASSANDRA = "cassandra-add-datacenter";
-    private static final String K8SSANDRA = "k8ssandra-new-cluster";
+    private static final String K8SSANDRA = MigrationTarget.K8SSANDRA;
     public static final String SHARED = "kafka-shared-cluster";
     private static final String DRAIN_OUT = "kafka-drain-out";
     public static final String MIRROR_MAKER = "kafka-mirror-maker";
@@ -110,12 +110,14 @@ public final class TargetKeys implements PlanCheck {
                             "provisioner",
                             target -> target.provisioning().provisioner().isPresent())
                     .used(ALWAYS, CASSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER)
+                    .used(TargetKey.Use.IF_FROM_MACHINES, K8SSANDRA)
                     .otherwise("The Kubernetes operators create the new nodes.", REMOVE),
             TargetKey.of("version", target -> target.provisioning().version().isPresent())
                     .used(ALWAYS, CASSANDRA, K8SSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER),
             TargetKey.of("settings", target -> !target.provisioning().settings().isEmpty())
                     .used(ALWAYS, CASSANDRA, SHARED)
                     .used(TargetKey.Use.IF_NEW_BROKERS, DRAIN_OUT, MIRROR_MAKER)
+                    .used(TargetKey.Use.IF_FROM_MACHINES, K8SSANDRA)
                     .otherwise(
                             "Convoy does not write these settings into the K8ssandraCluster, but its check of the new"
                                     + " nodes expects them. Nor does it configure the brokers of an existing Kafka cluster.",

@@ -51,7 +51,7 @@ class ProvisionerCatalog implements PlanCheck {
                 .map(PlannedStep::apply)
                 .flatMap(step -> step instanceof ProvisionNodes provision ? provision.nodes().stream() : Stream.empty())
                 .toList();
-        if (nodes.isEmpty()) {
+        if (nodes.isEmpty() && !cluster.movesFromMachinesToKubernetes()) {
             return List.of();
         }
         String name = provisionerNameOf(cluster);

@@ -61,7 +61,7 @@ public final class FakeCassandraConnections extends CassandraConnections {
         connections = new ClusterConnections(
                 cluster,
                 endpoint -> openCql(ring, endpoint, faults),
-                address -> openJmx(ring, address, faults),
+                (address, jmx) -> openJmx(ring, address, faults),
                 List::of,
                 List::of);
         connections.readFromAnyNode(node -> Optional.of(node)

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 
@@ -66,7 +67,7 @@ public final class SimulatedConnections extends CassandraConnections {
                 entry -> new ClusterConnections(
                         entry,
                         this::openCql,
-                        this::openJmx,
+                        (address, jmx) -> openJmx(address, isNew -> jmx.equals(entry.findJmx(isNew))),
                         () -> platforms.listEndpoints(entry),
                         () -> storedMembers.apply(entry.name())));
     }
@@ -95,7 +96,7 @@ public final class SimulatedConnections extends CassandraConnections {
                 login -> openCql(endpoint));
     }
 
-    private JmxNode openJmx(String address) {
+    private JmxNode openJmx(String address, Predicate<Boolean> fitsSide) {
         MBeanServerConnection beans = simulated.openBeans(address);
         HostSockets noSockets = port -> {
             throw new ConnectException("Connection refused");
@@ -108,6 +109,10 @@ public final class SimulatedConnections extends CassandraConnections {
             @Override
             public <T> T call(JmxCall<T> jmxCall) {
                 try {
+                    // Machines and pods accept JMX only in their own ways.
+                    if (!simulated.findIsNew(address).map(fitsSide::test).orElse(true)) {
+                        throw new ConnectException("Connection refused");
+                    }
                     return jmxCall.invoke(beans);
                 } catch (IOException | JMException e) {
                     throw new UnreachableException("JMX of " + address, e);

@@ -149,7 +149,7 @@ public final class AddDatacenterStrategy implements Strategy {
                 : "racks: [%s]".formatted(join(3, rack -> "{name: r%d, nodes: %d}".formatted(rack, nodes / 3)));
     }
 
-    private static String listNodes(int subnet, int nodes) {
+    public static String listNodes(int subnet, int nodes) {
         return "nodes: [%s]".formatted(join(nodes, node -> "{name: node-%d-%d, address: 127.0.%d.%d, rack: r%d}"
                 .formatted(subnet, node, subnet, node, (node - 1) % 3 + 1)));
     }

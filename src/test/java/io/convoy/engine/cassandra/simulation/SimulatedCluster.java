@@ -71,6 +71,11 @@ public final class SimulatedCluster {
         return Stubs.create(CqlSession.class, new SimulatedSession(this, address));
     }
 
+    /** Returns whether the machine or pod at an address belongs to a new datacenter, or empty if there is none. */
+    public Optional<Boolean> findIsNew(String address) {
+        return Optional.ofNullable(ring.machines.get(address)).map(Server::isNew);
+    }
+
     public MBeanServerConnection openBeans(String address) {
         return Stubs.create(MBeanServerConnection.class, new SimulatedMBeans(this, address));
     }

@@ -363,7 +363,7 @@ class DataPlanePlanningTest {
     }
 
     private KubernetesMigration migration() {
-        return new KubernetesStateReader(topology).readMigration(orders, template);
+        return new KubernetesStateReader(topology, FakeRingReader.UNREACHABLE).readMigration(orders, template);
     }
 
     private K8ssandraCluster planned() {

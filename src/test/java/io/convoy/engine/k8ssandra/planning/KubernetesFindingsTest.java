@@ -252,6 +252,7 @@ class KubernetesFindingsTest {
     }
 
     private KubernetesMigration move(Resource template) {
-        return new KubernetesStateReader(sides).readMigration(InMemoryKubernetesClients.orders(), template);
+        return new KubernetesStateReader(sides, FakeRingReader.UNREACHABLE)
+                .readMigration(InMemoryKubernetesClients.orders(), template);
     }
 }

@@ -65,7 +65,7 @@ class PodAddressTest {
                         "k8ssandra",
                         ORDERS,
                         Optional.of(ring),
-                        KubernetesPhases.of(new KubernetesStateReader(sides)
+                        KubernetesPhases.of(new KubernetesStateReader(sides, FakeRingReader.UNREACHABLE)
                                 .readMigration(ORDERS, PodSeeds.keepPlanned(template, PLAN))))
                 .facts();
         return StalenessVerdict.of(PLAN.facts(), PlanFacts.withPlannedAddresses(facts, ring.members(), PLAN))

@@ -143,8 +143,8 @@ class RealKubernetesIT {
 
     @Test
     void bothSidesAreReadAndTheNewClusterIsAcceptedByItsDefinition() {
-        KubernetesMigration migration =
-                new KubernetesStateReader(kubernetesClients).readMigration(orders, Resource.EMPTY);
+        KubernetesMigration migration = new KubernetesStateReader(kubernetesClients, FakeRingReader.UNREACHABLE)
+                .readMigration(orders, Resource.EMPTY);
 
         assertThat(KubernetesFindings.of(migration)).noneMatch(found -> found.severity() == Finding.Severity.BLOCKER);
         KubernetesSide fresh = KubernetesSides.of(orders, kubernetesClients).target();
@@ -192,7 +192,8 @@ class RealKubernetesIT {
     void theDryRunFindsAWrongTemplateAndAMissingNamespace() {
         Resource template = new Resource(
                 Map.of("spec", Map.of("cassandra", Map.of("datacenters", Map.of("dc_new", Map.of("size", "three"))))));
-        KubernetesMigration migration = new KubernetesStateReader(kubernetesClients).readMigration(orders, template);
+        KubernetesMigration migration = new KubernetesStateReader(kubernetesClients, FakeRingReader.UNREACHABLE)
+                .readMigration(orders, template);
 
         assertThat(KubernetesFindings.describeBlockers(KubernetesFindings.of(migration)))
                 .contains("A dry run of the new K8ssandraCluster failed", "size");

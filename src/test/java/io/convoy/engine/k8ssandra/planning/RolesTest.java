@@ -90,7 +90,7 @@ class RolesTest {
     }
 
     private static KubernetesSnapshot read(KubernetesClients clients, Cluster cluster) {
-        return new KubernetesStateReader(clients)
+        return new KubernetesStateReader(clients, FakeRingReader.UNREACHABLE)
                 .readMigration(cluster, Resource.EMPTY)
                 .snapshot()
                 .orElseThrow();

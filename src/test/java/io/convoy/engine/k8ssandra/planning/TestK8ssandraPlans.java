@@ -23,8 +23,8 @@ public final class TestK8ssandraPlans {
 
     /** Returns the Kubernetes steps of this kind that the cluster's plan has, including those that undo others. */
     public static <S extends Step> List<S> listSteps(KubernetesClients clients, Cluster cluster, Class<S> kind) {
-        PlatformPhases phases =
-                KubernetesPhases.of(new KubernetesStateReader(clients).readMigration(cluster, Resource.EMPTY));
+        PlatformPhases phases = KubernetesPhases.of(
+                new KubernetesStateReader(clients, FakeRingReader.UNREACHABLE).readMigration(cluster, Resource.EMPTY));
         List<StepDraft> pauses = new TreeMap<>(phases.beforeDecommissionSteps())
                 .values().stream().flatMap(List::stream).toList();
         List<StepDraft> drafts = Stream.of(
@@ -48,8 +48,9 @@ public final class TestK8ssandraPlans {
     }
 
     public static ChangePlan plan(Cluster orders, Topology ring) {
-        KubernetesMigration migration =
-                new KubernetesStateReader(new InMemoryKubernetesClients()).readMigration(orders, Resource.EMPTY);
+        KubernetesMigration migration = new KubernetesStateReader(
+                        new InMemoryKubernetesClients(), FakeRingReader.UNREACHABLE)
+                .readMigration(orders, Resource.EMPTY);
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
                 .buildPlan("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(migration));
     }

@@ -37,7 +37,9 @@ final class ClusterOwners {
         this.newSite = newSite;
         this.oldManifest = Map.of(
                 "spec",
-                oldSite.findCluster().orElseThrow().resource().childAt("spec").tree());
+                oldSite.findCluster()
+                        .map(cluster -> cluster.resource().childAt("spec").tree())
+                        .orElse(Map.of()));
         this.newManifest = plan.steps().stream()
                 .map(PlannedStep::apply)
                 .filter(KubernetesStep.ApplyCluster.class::isInstance)

@@ -90,15 +90,11 @@ final class K8ssandraOperator {
                 .limit(cluster.hasOwnReaper() ? Manifests.LOGINS.size() : 1)
                 .filter(name -> api.find(SECRET, name).isEmpty())
                 .forEach(name -> api.apply(
-                        SECRET,
-                        name,
-                        Map.of(
-                                "data",
-                                Map.of(
-                                        "username",
-                                        encode(name),
-                                        "password",
-                                        encode(UUID.randomUUID().toString())))));
+                        SECRET, name, buildLogin(name, UUID.randomUUID().toString())));
+    }
+
+    static Map<String, Object> buildLogin(String user, String password) {
+        return Map.of("data", Map.of("username", encode(user), "password", encode(password)));
     }
 
     private static String encode(String text) {
@@ -110,7 +106,7 @@ final class K8ssandraOperator {
         String name = datacenter.resourceName();
         boolean isFirst = cluster.datacenters().get(0).resourceName().equals(name);
         boolean skipsUsers = !isFirst || cluster.resource().hasValueAt("spec", "externalDatacenters");
-        String heap = datacenter.findText("config", "jvmOptions", "heapSize").orElseThrow();
+        String heap = datacenter.findText("config", "jvmOptions", "heapSize").orElse("default");
         String hash = heap + " " + skipsUsers;
         Optional<Resource> existing = findResource(datacenter);
         if (existing.isPresent() && existing.get().findAnnotation(HASH).equals(Optional.of(hash))) {

@@ -18,12 +18,15 @@ import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The world of a Cassandra move, with its nodes in the pods of two simulated Kubernetes sides. */
+/** The world of a Cassandra move, with its nodes in the pods of two simulated Kubernetes sides. If the old nodes are machines, the old side stays empty. */
 final class K8ssandraWorld implements World {
     /** The ring's faults that Kubernetes leaves as they are. The others replace or restart machines, which here only the operators do. */
     private static final Set<String> RING_FAULTS = Set.of(
@@ -54,7 +57,8 @@ final class K8ssandraWorld implements World {
         this.invariants = new KubernetesInvariants(
                 oldSite,
                 newSite,
-                Provisioning.of(cassandra.cluster()).keepOldData().isPresent());
+                !isFromMachines()
+                        && Provisioning.of(cassandra.cluster()).keepOldData().isPresent());
     }
 
     @Override
@@ -67,6 +71,9 @@ final class K8ssandraWorld implements World {
     public List<List<Fault>> listFaults(SimulatedConvoy convoy) {
         KubernetesFaults kubernetes = new KubernetesFaults(oldSite, newSite, convoy);
         Fault rollback = ConvoyFaults.named("rollback", convoy);
+        if (isFromMachines()) {
+            return listFaultsFromMachines(kubernetes, convoy);
+        }
         return List.of(
                 cassandra.listFaults(convoy).stream()
                         .flatMap(List::stream)
@@ -78,6 +85,40 @@ final class K8ssandraWorld implements World {
                         .toList(),
                 owners.listFaults(convoy),
                 List.of(rollback, ConvoyFaults.named("kill-in-call", convoy)));
+    }
+
+    private boolean isFromMachines() {
+        return cassandra.cluster().movesFromMachinesToKubernetes();
+    }
+
+    /** The old side has the faults of machines, and the new side those of Kubernetes. Both can have a node replaced. */
+    private List<List<Fault>> listFaultsFromMachines(KubernetesFaults kubernetes, SimulatedConvoy convoy) {
+        Map<String, Fault> onKubernetes = new LinkedHashMap<>();
+        Stream.concat(kubernetes.list().stream(), owners.listFaults(convoy).stream())
+                .filter(fault -> fault.parameters().contains(KubernetesFaults.SIDE))
+                .forEach(fault -> onKubernetes.put(fault.name(), fault.with(KubernetesFaults.SIDE, "new")));
+        Fault replacePod = Objects.requireNonNull(onKubernetes.remove("replace-node"));
+        List<Fault> onRing = cassandra.listFaults(convoy).stream()
+                .flatMap(List::stream)
+                .map(fault -> {
+                    if (fault.name().equals(replacePod.name())) {
+                        return new Fault(
+                                fault.name(),
+                                fault.parameters(),
+                                chosen -> (chosen.is(KubernetesFaults.SIDE, "old") ? fault : replacePod)
+                                        .action()
+                                        .accept(chosen),
+                                fault.laterSteps());
+                    }
+                    return RING_FAULTS.contains(fault.name()) ? fault : fault.with(KubernetesFaults.SIDE, "old");
+                })
+                .map(kubernetes::watch)
+                .toList();
+        return List.of(
+                onRing,
+                onRing,
+                onKubernetes.values().stream().map(kubernetes::watch).toList(),
+                List.of(ConvoyFaults.named("rollback", convoy), ConvoyFaults.named("kill-in-call", convoy)));
     }
 
     @Override

@@ -11,6 +11,7 @@ import static io.convoy.engine.k8ssandra.model.ResourceKind.VOLUME_CLAIM;
 
 import io.convoy.engine.cassandra.simulation.HostedNode;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter;
+import io.convoy.engine.k8ssandra.model.FieldManagers;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.Resource;
@@ -35,12 +36,17 @@ final class KubernetesInvariants {
     private final Site oldSite;
     private final Site newSite;
     private final List<StatefulPod> oldPods;
+
+    /** The secrets that the owners of machines have created before the move. */
+    private final List<Resource> ownersSecrets;
+
     private int checkedChanges;
 
     KubernetesInvariants(Site oldSite, Site newSite, boolean keepsOldData) {
         this.oldSite = oldSite;
         this.newSite = newSite;
         this.mustKeepOldData = keepsOldData;
+        this.ownersSecrets = newSite.list(SECRET);
         this.oldPods = oldSite.listPods().toList();
         for (Site site : List.of(oldSite, newSite)) {
             site.planes.forEach(plane -> plane.api.apply(
@@ -88,6 +94,13 @@ final class KubernetesInvariants {
 
     /** Both sides share the roles, whose passwords the new cass-operator will set from its own secrets. */
     private void checkLogins() {
+        if (isFromMachines()) {
+            protect(
+                    newSite.list(SECRET).equals(ownersSecrets),
+                    "login-changed",
+                    "the secrets are not those of the owners");
+            return;
+        }
         for (Resource secret : newSite.list(SECRET)) {
             protect(
                     secret.valueAt("data")
@@ -98,6 +111,10 @@ final class KubernetesInvariants {
                     "login-changed",
                     secret.name() + " differs between the sides");
         }
+    }
+
+    private boolean isFromMachines() {
+        return oldPods.isEmpty();
     }
 
     private void checkPauses() {
@@ -149,7 +166,16 @@ final class KubernetesInvariants {
     }
 
     void checkRolledBack() {
-        checkGone(newSite, K8SSANDRA_CLUSTER, CASSANDRA_DATACENTER, CASSANDRA_TASK, POD, VOLUME_CLAIM, SECRET);
+        checkGone(newSite, K8SSANDRA_CLUSTER, CASSANDRA_DATACENTER, CASSANDRA_TASK, POD, VOLUME_CLAIM);
+        if (isFromMachines()) {
+            oldSite.ring
+                    .listKeyspaces()
+                    .forEach((keyspace, replication) -> finish(
+                            replication.factors().keySet().stream().noneMatch(name -> name.startsWith(newSite.name)),
+                            keyspace + " is replicated as " + replication));
+            return;
+        }
+        checkGone(newSite, SECRET);
         oldSite.list(CASSANDRA_DATACENTER)
                 .forEach(datacenter -> protect(
                         !new CassandraDatacenter(datacenter).keepsVolumes(),
@@ -165,6 +191,9 @@ final class KubernetesInvariants {
         finish(
                 !cluster.resource().hasValueAt("spec", "cassandra", "additionalSeeds"),
                 "the new cluster still has old seeds");
+        finish(
+                !isFromMachines() || !FieldManagers.of(cluster.resource()).hasConvoy(),
+                "Convoy still owns the new cluster's fields");
         if (cluster.hasMedusa()) {
             Stream.of(MEDUSA_BACKUP, MEDUSA_BACKUP_SCHEDULE)
                     .forEach(kind -> finish(

@@ -22,16 +22,16 @@ import java.util.stream.IntStream;
 /** The clusters and targets with which the simulator searches {@code k8ssandra-new-cluster}. */
 public final class NewClusterStrategy implements Strategy {
     private static final Choice DATACENTERS = Choice.of("datacenters", 1, 1, 1, 1, 2);
-    private static final Choice DATA_PLANES = Choice.of("data-planes", "no", "yes");
+    static final Choice DATA_PLANES = Choice.of("data-planes", "no", "yes");
     /** Reaper over JMX, Medusa and metrics. */
     private static final Choice TOOLS = Choice.of("tools", "no", "no", "yes");
 
-    private static final Choice REBUILD = Choice.of("rebuild", "consistent", "consistent", "standard");
-    private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
-    private static final Choice TRANSACTIONS = Choice.of("transactions", "no", "no", "no", "no", "yes");
+    static final Choice REBUILD = Choice.of("rebuild", "consistent", "consistent", "standard");
+    static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
+    static final Choice TRANSACTIONS = Choice.of("transactions", "no", "no", "no", "no", "yes");
     private static final Choice WEBHOOKS = Choice.of("datacenter-webhooks", "yes", "no");
     private static final int MANAGED_ROWS = 5;
-    private static final String RACKS = "racks: [{name: r1, nodes: 1}, {name: r2, nodes: 1}, {name: r3, nodes: 1}]";
+    static final String RACKS = "racks: [{name: r1, nodes: 1}, {name: r2, nodes: 1}, {name: r3, nodes: 1}]";
 
     /** The kubeconfig is never read. */
     private static final String ACCESS =
@@ -68,21 +68,25 @@ public final class NewClusterStrategy implements Strategy {
     public World createWorld(long seed, Chosen options) {
         Cluster entry = createEntry(options);
         List<Site> sites = new ArrayList<>();
-        World cassandra = AddDatacenterStrategy.createWorld(
-                seed, options, entry, ring -> sites.addAll(createSites(ring, entry, options)));
+        World cassandra = AddDatacenterStrategy.createWorld(seed, options, entry, ring -> {
+            sites.addAll(createSites(ring, options));
+            Site oldSite = sites.get(0);
+            oldSite.adopt(Manifests.buildCluster(
+                    entry.datacenters(), options.is(DATA_PLANES, "yes"), options.is(TOOLS, "yes")));
+            oldSite.planes.forEach(plane -> plane.requiresDatacenterWebhook = options.is(WEBHOOKS, "yes"));
+        });
         return new K8ssandraWorld(cassandra, sites.get(0), sites.get(1));
     }
 
-    private static List<Site> createSites(HostedRing ring, Cluster entry, Chosen options) {
+    /** Creates the old and the new side, both without a cluster. */
+    static List<Site> createSites(HostedRing ring, Chosen options) {
         ring.loadRows("system_auth", MANAGED_ROWS);
         if (options.is(TOOLS, "yes")) {
             ring.loadRows("reaper_db", MANAGED_ROWS);
         }
         Site oldSite = new Site("old", ring, countDataPlanes(options));
         Site newSite = new Site("new", ring, countDataPlanes(options));
-        oldSite.adopt(
-                Manifests.buildCluster(entry.datacenters(), options.is(DATA_PLANES, "yes"), options.is(TOOLS, "yes")));
-        oldSite.planes.forEach(plane -> plane.requiresDatacenterWebhook = options.is(WEBHOOKS, "yes"));
+
         SimulatedManagementApi.serve(newSite);
         ConvoyLink link = ring.beans().get(ConvoyLink.class);
         ring.beans().putStore(PauseLedger.class, new InMemoryPauseLedger());
@@ -110,7 +114,7 @@ public final class NewClusterStrategy implements Strategy {
                 + (options.is(KEEP_OLD_DATA, "none") ? "" : "  keepOldData: " + options.text(KEEP_OLD_DATA)));
     }
 
-    private static String describeAccess(String side, Chosen options) {
+    static String describeAccess(String side, Chosen options) {
         return ACCESS.formatted(
                 side, join(countDataPlanes(options), number -> "plane%d: %s-plane%d".formatted(number, side, number)));
     }
@@ -119,7 +123,7 @@ public final class NewClusterStrategy implements Strategy {
         return options.is(DATA_PLANES, "yes") ? options.number(DATACENTERS) : 0;
     }
 
-    private static String join(int count, IntFunction<String> item) {
+    static String join(int count, IntFunction<String> item) {
         return IntStream.rangeClosed(1, count).mapToObj(item).collect(Collectors.joining(", "));
     }
 

@@ -235,6 +235,7 @@ class TargetKeysTest {
                     case IF_CONSISTENT_REBUILD -> "consistent rebuild";
                     case IF_ZOOKEEPER -> "with ZooKeeper";
                     case IF_NEW_BROKERS -> "without `existing`";
+                    case IF_FROM_MACHINES -> "from machines";
                     case IF_KRAFT -> "with KRaft";
                 })
                 .orElse(isImported ? "no" : "refused");

@@ -1,12 +1,11 @@
-package io.convoy.engine.k8ssandra.planning;
+package io.convoy.engine.k8ssandra.model;
 
-import io.convoy.engine.k8ssandra.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Finds plain-text secrets in a Kubernetes resource, judging by the names of their keys. */
-final class PlainTextSecretFinder {
+public final class PlainTextSecretFinder {
 
     private static final Pattern SECRET_KEY = Pattern.compile("(?i).*(password|passwd|secretkey|authparams|token)$");
     private static final Pattern HARMLESS_KEY =
@@ -18,7 +17,7 @@ final class PlainTextSecretFinder {
      * Returns the dotted paths of the resource's fields that hold a plain-text secret. The secret values are never
      * returned.
      */
-    static List<String> findPaths(Resource resource) {
+    public static List<String> findPaths(Resource resource) {
         List<String> paths = new ArrayList<>();
         collectPaths("", resource, paths);
         return paths;
