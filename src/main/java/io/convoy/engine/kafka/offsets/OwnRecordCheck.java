@@ -5,16 +5,22 @@ import io.convoy.engine.kafka.model.RecordDigest;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** Looks for the first record of a copy, since the previous scan, that MirrorMaker has not written. */
+/**
+ * Looks for the first record of a copy, since the previous scan, that MirrorMaker has not written. In a recreated or truncated log, MirrorMaker
+ * goes back to the start, but its recorded offset shows that only after its next batch. So a missing original is also looked for there.
+ */
 final class OwnRecordCheck implements LogComparison {
+
+    private static final int RECORDS_AT_START = 1_000;
 
     private final MirroredPartition partition;
     private final OwnRecordScanner.ScanPosition start;
     private boolean comparesContents;
     private boolean isFinished;
-    private OptionalLong result = OptionalLong.empty();
+    private List<RecordDigest> suspects = List.of();
 
     OwnRecordCheck(MirroredPartition partition, OwnRecordScanner.ScanPosition start) {
         this.partition = partition;
@@ -33,7 +39,7 @@ final class OwnRecordCheck implements LogComparison {
     }
 
     OptionalLong result() {
-        return result;
+        return suspects.stream().mapToLong(RecordDigest::offset).findFirst();
     }
 
     @Override
@@ -43,6 +49,9 @@ final class OwnRecordCheck implements LogComparison {
 
     @Override
     public LogRange fromRange() {
+        if (!suspects.isEmpty()) {
+            return partition.original().firstRecords(0, RECORDS_AT_START);
+        }
         return partition.original().range(comparesContents ? start.sourceOffset() : Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
@@ -57,11 +66,20 @@ final class OwnRecordCheck implements LogComparison {
 
     @Override
     public void compare(List<RecordDigest> from, List<RecordDigest> to) {
-        Set<Long> originals = from.stream().map(RecordDigest::content).collect(Collectors.toSet());
-        result = to.stream()
-                .filter(record -> record.offset() == lastOffset() || !originals.contains(record.content()))
-                .mapToLong(RecordDigest::offset)
-                .findFirst();
-        isFinished = true;
+        if (suspects.isEmpty()) {
+            suspects = selectUnmatched(to, from, RecordDigest::content);
+            isFinished = suspects.isEmpty() || suspects.get(suspects.size() - 1).offset() == lastOffset();
+        } else {
+            suspects = selectUnmatched(suspects, from, partition.chooseIdentity(from, suspects));
+            isFinished = true;
+        }
+    }
+
+    private List<RecordDigest> selectUnmatched(
+            List<RecordDigest> records, List<RecordDigest> originals, ToLongFunction<RecordDigest> identity) {
+        Set<Long> known = originals.stream().map(identity::applyAsLong).collect(Collectors.toSet());
+        return records.stream()
+                .filter(record -> record.offset() == lastOffset() || !known.contains(identity.applyAsLong(record)))
+                .toList();
     }
 }
