@@ -26,14 +26,13 @@ record RetreatAssignment(Map<PartitionId, List<BrokerId>> targets, Map<Partition
             AssignmentDecision decision,
             Set<BrokerId> downBrokers,
             Predicate<BrokerId> isOld) {
-        AssignmentDecision withoutDown = decision.withoutBrokers(downBrokers);
+
         Map<PartitionId, List<BrokerId>> targets = new HashMap<>();
         Map<PartitionId, List<BrokerId>> extended = new HashMap<>();
         for (PartitionState partition : partitions) {
             Replicas replicas = partition.replicas();
             boolean isExternal = decision.isOutdatedFor(partition, downBrokers)
-                    || (replicas.isBeingReassigned()
-                            && !withoutDown.explainsReassignment(partition.withoutBrokers(downBrokers)));
+                    || (replicas.isBeingReassigned() && !decision.explainsReassignment(partition, downBrokers));
             Optional<List<BrokerId>> original = decision.from()
                     .findReplicas(partition.id())
                     .filter(brokers -> !isExternal && canRestore(partition, brokers, isOld));

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The brokers that hold each partition's replicas, with the preferred leader first. */
@@ -18,15 +17,6 @@ public record Assignment(Map<PartitionId, List<BrokerId>> replicas) {
         Map<PartitionId, List<BrokerId>> copy = new LinkedHashMap<>(new TreeMap<>(replicas));
         copy.replaceAll((partition, brokers) -> List.copyOf(brokers));
         replicas = Collections.unmodifiableMap(copy);
-    }
-
-    /** Returns a copy of this assignment with these brokers removed from every partition. */
-    public Assignment withoutBrokers(Set<BrokerId> removedBrokers) {
-        Map<PartitionId, List<BrokerId>> remaining = new TreeMap<>(replicas);
-        remaining.replaceAll((partition, brokers) -> brokers.stream()
-                .filter(broker -> !removedBrokers.contains(broker))
-                .toList());
-        return new Assignment(remaining);
     }
 
     public Optional<List<BrokerId>> findReplicas(PartitionId partition) {

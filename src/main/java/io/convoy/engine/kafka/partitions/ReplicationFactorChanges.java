@@ -31,7 +31,8 @@ final class ReplicationFactorChanges {
                 .filter(request::hasChangedReplicationFactor)
                 // The planner refuses another tool's running reassignment, which must be reported at once.
                 .filter(partition -> !partition.replicas().isBeingReassigned()
-                        || request.decision().explainsReassignment(partition))
+                        || request.decision()
+                                .explainsReassignment(partition, request.sides().lostBrokers()))
                 .map(ReplicationFactorChanges::toChange)
                 .collect(Collectors.toMap(change -> change, change -> earlier.getOrDefault(change, now)));
         if (firstSeen.isEmpty()) {

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.model.Assignment;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.PartitionState;
+import io.convoy.engine.kafka.model.Replicas;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -155,31 +156,23 @@ public record AssignmentDecision(
                 && (existingOrLost.containsAll(startReplicas) || existingOrLost.containsAll(endReplicas));
     }
 
-    /**
-     * Returns a copy in which the given lost brokers are removed from all replica lists. A reassignment that was
-     * started without those brokers matches the copy, so it is still recognised as following this decision.
-     */
-    public AssignmentDecision withoutBrokers(Set<BrokerId> lostBrokers) {
-        return lostBrokers.isEmpty()
-                ? this
-                : new AssignmentDecision(
-                        from.withoutBrokers(lostBrokers),
-                        to.withoutBrokers(lostBrokers),
-                        observed.withoutBrokers(lostBrokers),
-                        topicIds,
-                        isReversed);
-    }
-
-    /** Returns whether the partition's running reassignment carries out this decision or rolls it back. */
-    public boolean explainsReassignment(PartitionState partition) {
+    /** Returns whether Convoy can have requested the partition's running reassignment, possibly without the lost brokers. */
+    public boolean explainsReassignment(PartitionState partition, Set<BrokerId> lostBrokers) {
+        Replicas replicas = partition.replicas().withoutBrokers(lostBrokers);
         Set<BrokerId> before = brokersOf(from, partition);
         Set<BrokerId> after = brokersOf(to, partition);
-        Set<BrokerId> runningTarget = new HashSet<>(partition.replicas().assigned());
-        runningTarget.removeAll(partition.replicas().removing());
-        Set<BrokerId> unknownBrokers = new HashSet<>(partition.replicas().assigned());
-        unknownBrokers.removeAll(before);
-        unknownBrokers.removeAll(after);
-        return unknownBrokers.isEmpty() && (runningTarget.containsAll(before) || runningTarget.containsAll(after));
+        Set<BrokerId> targetOrLost = new HashSet<>(replicas.assigned());
+        targetOrLost.removeAll(replicas.removing());
+        targetOrLost.addAll(lostBrokers);
+        Replicas reported = partition.reportedReplicas();
+        boolean lowersFactor = !replicas.removing().isEmpty()
+                && reported.assigned().size() - reported.removing().size() < Math.min(before.size(), after.size());
+        // A rollback also finds the copies that the move has started.
+        boolean addsPlannedReplicas = isReversed || after.containsAll(replicas.adding());
+        return !lowersFactor
+                && addsPlannedReplicas
+                && replicas.assigned().stream().allMatch(broker -> before.contains(broker) || after.contains(broker))
+                && (targetOrLost.containsAll(before) || targetOrLost.containsAll(after));
     }
 
     private static Set<BrokerId> brokersOf(Assignment assignment, PartitionState partition) {

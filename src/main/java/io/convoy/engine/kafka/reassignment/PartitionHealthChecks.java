@@ -115,10 +115,8 @@ public record PartitionHealthChecks(ReassignmentRequest request, Set<BrokerId> k
     private boolean hasExternalReassignment(PartitionState partition) {
         return partition.replicas().isBeingReassigned()
                 && !partition.isMovingToLostBroker()
-                && !request.decision().explainsReassignment(partition)
                 && !request.decision()
-                        .withoutBrokers(request.sides().lostBrokers())
-                        .explainsReassignment(partition);
+                        .explainsReassignment(partition, request.sides().lostBrokers());
     }
 
     private boolean isOnUnknownBroker(PartitionState partition) {
