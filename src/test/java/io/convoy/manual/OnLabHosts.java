@@ -1,6 +1,6 @@
 package io.convoy.manual;
 
-import io.convoy.lab.software.ShortLivedJvm;
+import io.convoy.common.process.ShortLivedJvm;
 import java.io.PrintWriter;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.convoy.cli.demo;
 
-import io.convoy.lab.software.ShortLivedJvm;
+import io.convoy.common.process.ShortLivedJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.convoy.lab.kafkaclients;
 
+import io.convoy.common.process.ShortLivedJvm;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.software.LabHome;
@@ -7,7 +8,6 @@ import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJarResolver;
 import io.convoy.lab.software.ServerJars;
 import io.convoy.lab.software.ServerJava;
-import io.convoy.lab.software.ShortLivedJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.convoy.lab.servers;
 
+import io.convoy.common.process.ShortLivedJvm;
 import io.convoy.lab.files.ArgumentFile;
 import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.files.LabNodeDirectory;
@@ -7,7 +8,6 @@ import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.LowMemoryJvm;
 import io.convoy.lab.software.ServerSoftware;
-import io.convoy.lab.software.ShortLivedJvm;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.convoy.lab.software;
 
+import io.convoy.common.process.ShortLivedJvm;
 import io.convoy.lab.files.LabNodeDirectory;
 import java.util.List;
 import java.util.Map;

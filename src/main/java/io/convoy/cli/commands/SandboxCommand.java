@@ -111,7 +111,8 @@ final class SandboxCommand implements Callable<Integer> {
         listener.requireFree();
         URI url = URI.create("http://" + HOST + ":" + listener.port() + "/");
         PrintWriter out = spec.commandLine().getOut();
-        out.println("Starting a sandbox. Every cluster in it is simulated …");
+        out.println("Starting a sandbox. Every cluster in it is simulated.");
+        out.println("  Starting its database and server …");
         out.flush();
         SandboxProcess server = SandboxProcess.start(settings);
         ConvoyClient client = new ConvoyClient(url, Optional.empty());
@@ -157,6 +158,15 @@ final class SandboxCommand implements Callable<Integer> {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("quarkus.log.level", "WARN");
         settings.put("convoy.notifications.label", "Simulation");
+        // No other instance could take over, so on a slow machine these limits would only end the sandbox.
+        settings.put("quarkus.transaction-manager.default-transaction-timeout", "1h");
+        settings.put("quarkus.datasource.jdbc.acquisition-timeout", "2m");
+        settings.put("quarkus.datasource.jdbc.additional-jdbc-properties.socketTimeout", "0");
+        settings.put("convoy.execution.lease", "1m");
+        // No other instance could take over, so on a slow machine the usual limits would only end the sandbox.
+        settings.put("quarkus.transaction-manager.default-transaction-timeout", "1h");
+        settings.put("quarkus.datasource.jdbc.acquisition-timeout", "2m");
+        settings.put("convoy.execution.lease", "20s");
         settings.putAll(userSettings);
         boolean sendsNotifications = Boolean.parseBoolean(settings.get(SandboxMode.NOTIFICATIONS_PROPERTY));
         settings.put("quarkus.mailer.mock", String.valueOf(!sendsNotifications));

@@ -7,8 +7,8 @@ import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.program.aftercare.AftercareLedger;
+import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.inject.Singleton;
-import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,19 +33,22 @@ class AftercareHistoryWriter {
         this.ledger = ledger;
     }
 
-    @Transactional
     void write(Instant now) {
-        List<Run> moved = runs.latestByCluster().values().stream()
+        List<Run> moved = QuarkusTransaction.requiringNew().call(runs::latestByCluster).values().stream()
                 .filter(run -> run.state() instanceof RunState.Succeeded)
                 .sorted(Comparator.comparing(Run::changedAt))
                 .toList();
         for (Run run : moved) {
-            for (ItemDefinition item : ledger.openItems(run.id(), run.changedAt())) {
-                if (item.id().equals("monitoring") && run.equals(moved.get(moved.size() - 1))) {
-                    record(run, item, describeFailedMonitoring(), now);
-                } else {
-                    writeItem(run, item, now);
-                }
+            QuarkusTransaction.requiringNew().run(() -> writeItems(run, run.equals(moved.get(moved.size() - 1)), now));
+        }
+    }
+
+    private void writeItems(Run run, boolean failsMonitoring, Instant now) {
+        for (ItemDefinition item : ledger.openItems(run.id(), run.changedAt())) {
+            if (failsMonitoring && item.id().equals("monitoring")) {
+                record(run, item, describeFailedMonitoring(), now);
+            } else {
+                writeItem(run, item, now);
             }
         }
     }

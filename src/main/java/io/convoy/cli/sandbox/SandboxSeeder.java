@@ -1,7 +1,10 @@
 package io.convoy.cli.sandbox;
 
+import static io.convoy.cli.server.SandboxProcess.printProgress;
+
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.base.Plurals;
 import io.convoy.common.database.SimulatedClock;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.importer.binding.ImportSources;
@@ -99,16 +102,19 @@ class SandboxSeeder {
      */
     void seed(SourceFile inventoryFile, Optional<Program> program, Instant start, Instant end) {
         clock.stopAt(start.minus(Duration.ofDays(1)));
+        printProgress("Importing the fleet");
         List<Cluster> clusters = importWithTargets(inventoryFile);
         Program chosen = program.orElseGet(() -> ProgramProposer.propose(clusters.stream()
                 .map(cluster -> SchedulingSubject.of(cluster, DurationModel.DEFAULT))
                 .toList()));
         programs.replaceProgram(new ProgramChange(chosen, Optional.empty(), true, "The sandbox's program"), MANAGER);
-        Map<ClusterName, PlanRevision> revisions = clusters.stream()
+        printProgress("Planning " + Plurals.format(clusters.size(), "cluster"));
+        Map<ClusterName, PlanRevision> revisions = clusters.parallelStream()
                 .map(cluster -> plans.createPlan(cluster.name(), MANAGER).revision())
                 .filter(revision -> !revision.plan().isBlocked())
                 .collect(Collectors.toMap(PlanRevision::cluster, revision -> revision));
 
+        printProgress("Approving and scheduling the first waves");
         ProgramRoster roster = QuarkusTransaction.requiringNew().call(reports::currentRoster);
         SandboxHistory history = SandboxHistory.simulate(
                 roster,
@@ -125,7 +131,10 @@ class SandboxSeeder {
                 .map(Wave::name)
                 .filter(begunWaves::contains)
                 .forEach(wave -> waves.startWave(wave, MANAGER));
+        printProgress(
+                "Simulating " + Plurals.format(Duration.between(start, end).toDays(), "day") + " of moves");
         historyWriter.write(history, revisions, end);
+        printProgress("Adding the aftercare of the moved clusters");
         aftercareWriter.write(end);
         if (!clusters.isEmpty()
                 && !chosen.waves().isEmpty()

@@ -1,5 +1,6 @@
 package io.convoy.cli.server;
 
+import io.convoy.common.process.ShortLivedJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,13 +46,11 @@ public final class SandboxProcess {
     }
 
     private static List<String> buildCommand(Map<String, String> settings) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                // These options shorten the start, which matters more in a sandbox than peak performance.
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:MetaspaceSize=256m",
-                "-Xms384m"));
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // These options shorten the start, which matters more in a sandbox than peak performance.
+        command.addAll(ShortLivedJvm.OPTIONS);
+        command.addAll(List.of("-XX:MetaspaceSize=256m", "-Xms384m"));
         // Quarkus would expand "${" in a value as a property expression, so it is escaped.
         settings.forEach((key, value) -> command.add("-D" + key + "=" + value.replace("${", "$${")));
         command.addAll(List.of("-jar", findServerJar().toString(), "up"));
@@ -61,6 +60,11 @@ public final class SandboxProcess {
     private static Path findServerJar() {
         return Path.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)[0])
                 .toAbsolutePath();
+    }
+
+    /** Tells the user what a starting sandbox is doing. Its server shares the standard output of the command. */
+    public static void printProgress(String activity) {
+        System.out.println("  " + activity + " …");
     }
 
     public boolean isAlive() {

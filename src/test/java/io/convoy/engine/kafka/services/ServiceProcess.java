@@ -2,7 +2,7 @@ package io.convoy.engine.kafka.services;
 
 import static org.awaitility.Awaitility.await;
 
-import io.convoy.lab.software.ShortLivedJvm;
+import io.convoy.common.process.ShortLivedJvm;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,8 @@
-package io.convoy.lab.software;
+package io.convoy.common.process;
 
 import java.util.List;
 
-/** The options that save processor time in a server's JVM that runs for minutes and shares two cores with a dozen others. */
+/** The options that save processor time in a throwaway JVM, such as a sandbox or a server of the demo. */
 public final class ShortLivedJvm {
     public static final List<String> OPTIONS = List.of(
             // The same options go to Java 8 and later, on systems with and without huge pages.
