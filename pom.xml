@@ -76,8 +76,7 @@
     <sbom.phase>none</sbom.phase>
     <!-- .ci/lint and each lane of .ci/full have their own directories. -->
     <build.root>${project.basedir}/target</build.root>
-    <it.directory>target</it.directory>
-    <convoy.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</convoy.jar>
+    <it.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</it.jar>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <!-- K8ssandra's real CRDs. Where the directory is missing, the tests use the lab's minimal ones. -->
     <convoy.lab.crds>${project.basedir}/../shared/crds</convoy.lab.crds>
@@ -543,6 +542,9 @@
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.3.1</version>
+          <configuration>
+            <propertiesEncoding>UTF-8</propertiesEncoding>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -750,10 +752,9 @@
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
             <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
-            <convoy.jar>${convoy.jar}</convoy.jar>
+            <convoy.jar>${it.jar}</convoy.jar>
             <convoy.archive>${project.build.directory}/${project.build.finalName}.tar.gz</convoy.archive>
             <convoy.version>${project.version}</convoy.version>
-            <it.directory>${it.directory}</it.directory>
           </systemPropertyVariables>
           <!-- Child processes inherit this, so that no test asks a cloud's metadata service for credentials. -->
           <environmentVariables>

@@ -7,7 +7,8 @@ import io.quarkus.runtime.annotations.QuarkusMain;
 @QuarkusMain
 public final class ConvoyMain {
 
-    private ConvoyMain() {}
+    /** Quarkus makes this class a bean, and its build complains of a private constructor. */
+    ConvoyMain() {}
 
     public static void main(String... arguments) {
         int exitCode = ConvoyCommand.createCommandLineFor(arguments).execute(arguments);
