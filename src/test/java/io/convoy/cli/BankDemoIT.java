@@ -16,6 +16,7 @@ class BankDemoIT {
 
     @Test
     void theBankMovesBackInTheSameWay() throws Exception {
-        assertThat(DemoProcess.run("--bank", "--rollback")).contains("bank: ROLLED_BACK", "none was won twice");
+        assertThat(DemoProcess.run("--bank", "--rollback", "--verbose"))
+                .contains("bank: ROLLED_BACK", "none was won twice");
     }
 }

@@ -16,6 +16,9 @@ class DemoMigrationIT {
             throws Exception {
         UnpackedArchive archive = UnpackedArchive.unpackInto(directory);
 
-        assertThat(DemoProcess.run(archive)).contains("orders: SUCCEEDED", "payments: SUCCEEDED");
+        assertThat(DemoProcess.run(archive))
+                .contains("console: http://127.0.0.1:", "orders: SUCCEEDED", "payments: SUCCEEDED")
+                .containsOnlyOnce("gate: Move all clients")
+                .doesNotContain("  ! ");
     }
 }

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
                 + " while clients write, read, and drop tables.",
         footer = {
             "",
-            "Takes about five minutes and 5 GiB of memory. Everything listens on 127.0.0.0/8 and is stopped at the end.",
+            "Takes about three minutes and 5 GiB of memory. Everything listens on 127.0.0.0/8 and is stopped at the end.",
             "Exit code 0 only when nothing was lost and nothing failed."
         },
         mixinStandardHelpOptions = true)
@@ -57,10 +57,15 @@ public final class DemoCommand implements OptionalCommand {
     boolean keep;
 
     @Option(
+            names = "--verbose",
+            description = "Print every step and every request to the operator, instead of phases and gates.")
+    boolean verbose;
+
+    @Option(
             names = "--data",
             paramLabel = "SIZE",
             description = "Data in the Cassandra cluster, replicas included (default: ${DEFAULT-VALUE}).",
-            defaultValue = "60MiB")
+            defaultValue = "20MiB")
     String data;
 
     @Option(
@@ -108,7 +113,7 @@ public final class DemoCommand implements OptionalCommand {
                 DemoDirectory.of(ConvoyHome.of(System.getenv()).ensureExists());
         Set<String> clusterNames = selectClusters();
         DemoOptions options = new DemoOptions(rollback, together, keep, ByteSize.parse(data), file, clusterNames);
-        try (Narrator narrator = new Narrator(spec.commandLine().getOut())) {
+        try (Narrator narrator = new Narrator(spec.commandLine().getOut(), verbose)) {
             return new Demo(options, directory, narrator).run();
         }
     }

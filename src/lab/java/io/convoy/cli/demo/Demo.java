@@ -25,13 +25,15 @@ import java.util.concurrent.CompletableFuture;
  * that nothing was lost.
  *
  * <p>The {@code Lab} runs the Cassandra and Kafka servers as local processes, and the {@code Narrator} prints the
- * progress. The <em>program</em> is the migration schedule, and a <em>hold</em> is a pause of it, which the demo shows
- * once.
+ * progress. The <em>program</em> is the migration schedule.
  */
 public final class Demo {
 
     private static final Duration BASELINE_PERIOD = Duration.ofSeconds(5);
-    private static final Duration EXPECTED_DURATION = Duration.ofMinutes(4);
+    private static final Duration EXPECTED_DURATION = Duration.ofMinutes(3);
+
+    /** For this long the clients prove that they work without the retired nodes. */
+    private static final Duration FINAL_PERIOD = Duration.ofSeconds(2);
 
     private final DemoOptions options;
     private final DemoDirectory directory;
@@ -45,7 +47,7 @@ public final class Demo {
     }
 
     public int run() throws IOException, InterruptedException {
-        narrator.beginActivity("Removing leftovers of an earlier demo");
+        narrator.setIdleStatus(() -> "Removing leftovers of an earlier demo");
         directory.deleteServerData();
         try (Lab lab = Lab.open(LabHome.standard(), directory.labDirectory())) {
             lab.deleteAllNodes();
@@ -67,8 +69,11 @@ public final class Demo {
                 .toList();
         clusterStarts.forEach(CompletableFuture::join);
         try (DemoServer server = serverStart.join()) {
-            narrator.printLine(
-                    "Follow everything in the console: " + server.url() + " (log: " + directory.serverLog() + ")");
+            narrator.printLine("");
+            narrator.printLine("Watch it in the console: " + server.url());
+            narrator.printDetail("The server's log is " + directory.serverLog());
+            narrator.printLine("");
+            narrator.setIdleStatus(() -> "Starting the clients, and planning");
             return migrateClusters(server, clusters);
         }
     }
@@ -134,8 +139,9 @@ public final class Demo {
             int concurrency = options.concurrent() ? clusters.size() : 1;
             DemoProgram program = new DemoProgram(
                     client, List.copyOf(approvedPlans.keySet()), simulatedClusters.names(), concurrency);
+            narrator.printLine("At a gate, a move waits for a person. Here the demo switches its clients and answers.");
             program.start();
-            DemoMonitor monitor = new DemoMonitor(narrator, new DemoHold(client, narrator), program, directory);
+            DemoMonitor monitor = new DemoMonitor(narrator, program, directory);
             Map<String, RunDetail> runs = monitor.followRuns(workloads.createRunDrivers(client, options.rollback()));
             boolean succeeded = DemoMonitor.describeStuckRuns(runs).isEmpty()
                     ? verifyResults(client, workloads, simulatedClusters, runs, approvedPlans)
@@ -160,7 +166,7 @@ public final class Demo {
         narrator.setIdleStatus(() -> "Waiting for the simulated clusters");
         simulatedClusters.awaitCompletion();
         workloads.startPhase("after");
-        Sleeper.sleep(BASELINE_PERIOD);
+        Sleeper.sleep(FINAL_PERIOD);
         narrator.beginActivity("Reading back every acknowledged write");
         DemoVerifier verifier = new DemoVerifier(client, options, directory);
         List<String> faults = new ArrayList<>();

@@ -3,11 +3,14 @@ package io.convoy.cli.demo;
 import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.output.ProgressBoard;
 import io.convoy.cli.output.RunView;
+import io.convoy.lab.nodes.LabDirectory;
 import io.convoy.web.api.runs.RunDetail;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Polls the demo's runs until all have ended, or until one needs an operator's action that the demo does not perform. A
@@ -20,8 +23,7 @@ final class DemoMonitor {
     private static final String INITIAL_STATUS = "The program begins";
 
     private final Narrator narrator;
-    /** Pauses all runs once, midway, to demonstrate that feature. */
-    private final DemoHold hold;
+
     /**
      * The demo's migration schedule. It limits how many clusters of the tier {@code gold} migrate at a time. That tier
      * holds the clusters that have real servers rather than simulated ones.
@@ -29,19 +31,20 @@ final class DemoMonitor {
     private final DemoProgram program;
 
     private final DemoDirectory directory;
+    private final Set<String> clustersWithNewSeeds = new HashSet<>();
 
     private volatile String status = INITIAL_STATUS;
 
-    DemoMonitor(Narrator narrator, DemoHold hold, DemoProgram program, DemoDirectory directory) {
+    DemoMonitor(Narrator narrator, DemoProgram program, DemoDirectory directory) {
         this.directory = directory;
         this.program = program;
         this.narrator = narrator;
-        this.hold = hold;
     }
 
     /** Follows the runs and returns their final state, by cluster. */
     Map<String, RunDetail> followRuns(Map<String, DemoRunDriver> drivers) {
-        ProgressBoard board = new ProgressBoard(narrator.out());
+        ProgressBoard board = ProgressBoard.withWholeLines(narrator.out());
+        PhaseLog phases = new PhaseLog(narrator::printLine);
         Map<String, RunDetail> runsByCluster = new LinkedHashMap<>();
         narrator.setIdleStatus(() -> status);
         do {
@@ -50,19 +53,36 @@ final class DemoMonitor {
             drivers.forEach((cluster, run) ->
                     run.poll(otherRunsActive).ifPresent(polledRun -> runsByCluster.put(cluster, polledRun)));
             List<RunDetail> runs = List.copyOf(runsByCluster.values());
-            runs.forEach(run -> SeedEditor.addNewSeedsIfAsked(directory, run));
-            board.show(runs);
+            runs.forEach(this::addNewSeedsIfDue);
+            if (narrator.isVerbose()) {
+                board.show(runs);
+            } else {
+                runs.forEach(run -> phases.show(run.summary().cluster(), run.steps()));
+            }
             status = runs.isEmpty() ? INITIAL_STATUS : RunView.describeCurrentSteps(runs);
-            hold.holdOnceIfDue(runs, board);
-            if (program.raiseLimitAtCutover(runs)) {
+
+            if (program.raiseLimitAfterCopy(runs)) {
                 board.finish();
-                narrator.printLine(
+                narrator.printDetail(
                         "The data is copied, so the program's limit is raised to two gold clusters at a time.");
             }
         } while (describeStuckRuns(runsByCluster).isEmpty()
                 && !(runsByCluster.size() == drivers.size() && areAllStopped(runsByCluster)));
         board.finish();
         return runsByCluster;
+    }
+
+    /** Edits Cassandra's seeds before the first decommission has to ask for it. K8ssandra's operator does that itself. */
+    private void addNewSeedsIfDue(RunDetail run) {
+        String cluster = run.summary().cluster();
+        boolean isDue = RunView.findCurrentStep(run)
+                        .filter(step -> step.phase().equals("retirement"))
+                        .isPresent()
+                && run.steps().stream().anyMatch(step -> step.kind().equals("decommission-node"))
+                && !cluster.equals(K8ssandraDemoCluster.CLUSTER.value());
+        if (isDue && clustersWithNewSeeds.add(cluster)) {
+            SeedEditor.addNewSeeds(new LabDirectory(directory.labDirectory()), cluster);
+        }
     }
 
     private static boolean areAllStopped(Map<String, RunDetail> runs) {
@@ -73,8 +93,10 @@ final class DemoMonitor {
     static List<String> describeStuckRuns(Map<String, RunDetail> runs) {
         return runs.values().stream()
                 .filter(run -> RunView.isStopped(run) && !RunView.isCompleted(run))
-                .map(run -> run.summary().cluster() + " needs attention: "
-                        + run.summary().reason())
+                .map(run -> run.summary().cluster() + " needs attention"
+                        + RunView.findCurrentStep(run)
+                                .map(step -> " at '" + step.title() + "'")
+                                .orElse("") + ": " + run.summary().reason())
                 .toList();
     }
 }

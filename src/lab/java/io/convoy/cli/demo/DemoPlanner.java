@@ -29,7 +29,8 @@ final class DemoPlanner {
         client.post("/clusters/" + cluster + "/plans", Map.of());
         JsonNode latestRevision = client.get("/clusters/" + cluster + "/plans/latest");
         JsonNode plan = latestRevision.path("plan");
-        narrator.printLine("Planned " + cluster + " in " + plan.path("steps").size() + " steps: " + formatPhases(plan));
+        narrator.printDetail(
+                "Planned " + cluster + " in " + plan.path("steps").size() + " steps: " + formatPhases(plan));
         for (JsonNode finding : plan.path("findings")) {
             if (finding.path("severity").asText().equals("BLOCKER")) {
                 narrator.printLine("  It is blocked: " + finding.path("subject").asText() + ": "
@@ -42,7 +43,7 @@ final class DemoPlanner {
         client.put(
                 "/clusters/" + cluster + "/plans/latest/approval",
                 Map.of("digest", digest, "comment", "demo: approved automatically"));
-        narrator.printLine("  approved by its digest; with its rollback and its reasons it is in " + files.get(1));
+        narrator.printLine("Planned and approved the move of " + cluster + ": " + files.get(1));
         return latestRevision;
     }
 

@@ -42,15 +42,15 @@ final class DemoProgram {
     }
 
     /**
-     * Raises the concurrency limit to two once the first cluster with real servers has reached its cutover, so that a
+     * Raises the concurrency limit to two once the first cluster with real servers has copied its data, so that a
      * second one can start. From then on the first run mostly waits, so the two do not compete for the CPU.
      *
      * @return whether this call raised the limit
      */
-    boolean raiseLimitAtCutover(Collection<RunDetail> runs) {
+    boolean raiseLimitAfterCopy(Collection<RunDetail> runs) {
         if (concurrency > 1
                 || runs.size() == realClusters.size()
-                || runs.stream().noneMatch(DemoProgram::isAtCutover)) {
+                || runs.stream().noneMatch(DemoProgram::isAfterCopy)) {
             return false;
         }
         concurrency = 2;
@@ -58,9 +58,9 @@ final class DemoProgram {
         return true;
     }
 
-    private static boolean isAtCutover(RunDetail run) {
+    private static boolean isAfterCopy(RunDetail run) {
         return RunView.findCurrentStep(run)
-                .filter(step -> step.phase().equals("cutover"))
+                .filter(step -> List.of("verification", "cutover").contains(step.phase()))
                 .isPresent();
     }
 

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The result of the demo for one cluster.
@@ -50,7 +51,22 @@ record DemoReport(
     String details() {
         TextTable table = new TextTable(List.of("phase", "seconds"));
         secondsByPhase().forEach((phase, sum) -> table.addRow(List.of(phase, String.format(Locale.ROOT, "%.1f", sum))));
-        return headline() + System.lineSeparator() + table.render(Terminal.width()) + workloadResult.details();
+        return headline()
+                + System.lineSeparator()
+                + table.render(Terminal.width())
+                + workloadResult.details()
+                + formatSteps();
+    }
+
+    private String formatSteps() {
+        return run.steps().stream()
+                .map(step -> String.format(
+                        Locale.ROOT,
+                        "%n%6.1f s  %s: %s",
+                        step.seconds(),
+                        step.title(),
+                        String.join("; ", step.evidence())))
+                .collect(Collectors.joining("", "", System.lineSeparator()));
     }
 
     private Map<String, Double> secondsByPhase() {

@@ -27,7 +27,7 @@ final class DemoRunDriver {
      * Kafka clients to leave the old brokers, and {@code point-of-no-return} for consent to the part that cannot be
      * rolled back.
      */
-    private static final Set<String> INTERACTIVE_STEP_KINDS = Set.of("gate", "leave-clients", "point-of-no-return");
+    static final Set<String> INTERACTIVE_STEP_KINDS = Set.of("gate", "leave-clients", "point-of-no-return");
 
     private final ConvoyClient client;
     private final String cluster;

@@ -2,7 +2,7 @@ package io.convoy.cli.demo;
 
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.web.api.runs.RunDetail;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,21 +35,18 @@ final class DemoWorkloads implements AutoCloseable {
 
     /** Verifies each cluster's data and returns one report per cluster. */
     List<DemoReport> collectReports(Map<String, RunDetail> runs, boolean rolledBack) {
-        // The checks that use the clusters' own command-line tools run in parallel, because each starts separate
-        // processes and takes seconds.
-        Map<DemoCluster, CompletableFuture<List<String>>> problemsByCluster = new HashMap<>();
-        workloadsByCluster
-                .keySet()
-                .forEach(cluster -> problemsByCluster.put(
-                        cluster, CompletableFuture.supplyAsync(() -> cluster.verifyIndependently(rolledBack))));
-        return workloadsByCluster.entrySet().stream()
-                .map(entry -> new DemoReport(
-                        Objects.requireNonNull(runs.get(entry.getKey().name())),
-                        entry.getValue().verifyAndReport(rolledBack),
-                        rolledBack ? "ROLLED_BACK" : "SUCCEEDED",
-                        Objects.requireNonNull(problemsByCluster.get(entry.getKey()))
-                                .join()))
-                .toList();
+        List<CompletableFuture<DemoReport>> reports = new ArrayList<>();
+        // The checks run in parallel, because each takes seconds.
+        workloadsByCluster.forEach((cluster, workload) ->
+                reports.add(CompletableFuture.supplyAsync(() -> workload.verifyAndReport(rolledBack))
+                        .thenCombine(
+                                CompletableFuture.supplyAsync(() -> cluster.verifyIndependently(rolledBack)),
+                                (result, problems) -> new DemoReport(
+                                        Objects.requireNonNull(runs.get(cluster.name())),
+                                        result,
+                                        rolledBack ? "ROLLED_BACK" : "SUCCEEDED",
+                                        problems))));
+        return reports.stream().map(CompletableFuture::join).toList();
     }
 
     @Override

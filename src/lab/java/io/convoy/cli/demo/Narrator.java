@@ -1,7 +1,9 @@
 package io.convoy.cli.demo;
 
+import io.convoy.cli.output.Terminal;
 import io.convoy.common.base.DaemonThreads;
 import io.convoy.common.base.DurationText;
+import io.convoy.common.base.Texts;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
@@ -11,20 +13,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Prints progress messages, and repeats the current status whenever nothing has been printed for a few seconds. */
+/**
+ * Prints progress messages and the current status. A terminal shows the status on a last line that is redrawn. In a pipe
+ * and in verbose output, the status is printed after a period of silence.
+ */
 public final class Narrator implements AutoCloseable {
 
-    private static final Duration MAX_SILENCE = Duration.ofSeconds(8);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
+    private static final Duration MAX_VERBOSE_SILENCE = Duration.ofSeconds(8);
+    private static final String ERASE_LINE = "\r\u001b[K";
 
     private final PrintWriter out;
+    private final boolean verbose;
+    private final boolean redrawsStatus;
     private final ScheduledExecutorService scheduler =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("narrator"));
     private volatile long lastOutputNanos = System.nanoTime();
     private volatile Supplier<String> idleStatus = () -> "Starting";
 
-    public Narrator(Writer out) {
+    public Narrator(Writer out, boolean verbose) {
+        this.verbose = verbose;
+        this.redrawsStatus = !verbose && Terminal.isInteractive();
         this.out = new PrintWriter(new ActivityTrackingWriter(out));
-        var unused = scheduler.scheduleWithFixedDelay(this::printStatusIfIdle, 1, 1, TimeUnit.SECONDS);
+        var unused = scheduler.scheduleWithFixedDelay(
+                redrawsStatus ? this::redrawStatus : this::printStatusIfIdle, 1, 1, TimeUnit.SECONDS);
     }
 
     /**
@@ -37,9 +49,20 @@ public final class Narrator implements AutoCloseable {
 
     public void printLine(@Nullable String line) {
         synchronized (out) {
-            out.println(line);
+            out.println(redrawsStatus ? ERASE_LINE + line : line);
             out.flush();
         }
+    }
+
+    /** Prints a line only with {@code --verbose}. */
+    void printDetail(String line) {
+        if (verbose) {
+            printLine(line);
+        }
+    }
+
+    boolean isVerbose() {
+        return verbose;
     }
 
     /**
@@ -58,8 +81,17 @@ public final class Narrator implements AutoCloseable {
         idleStatus = status;
     }
 
+    private void redrawStatus() {
+        synchronized (out) {
+            String status =
+                    scheduler.isShutdown() ? "" : "  … " + idleStatus.get().replace('\n', ' ');
+            out.print(ERASE_LINE + Texts.fitWidth(status, Terminal.width() - 1));
+            out.flush();
+        }
+    }
+
     private void printStatusIfIdle() {
-        if (System.nanoTime() - lastOutputNanos > MAX_SILENCE.toNanos()) {
+        if (System.nanoTime() - lastOutputNanos > (verbose ? MAX_VERBOSE_SILENCE : MAX_SILENCE).toNanos()) {
             printLine("  … " + idleStatus.get());
         }
     }
@@ -67,6 +99,9 @@ public final class Narrator implements AutoCloseable {
     @Override
     public void close() {
         scheduler.shutdownNow();
+        if (redrawsStatus) {
+            redrawStatus();
+        }
     }
 
     /** A writer that records the time of the last output. */

@@ -22,6 +22,7 @@ public final class ProgressBoard {
     private static final int BAR_WIDTH = 24;
 
     private final PrintWriter out;
+    private final boolean shortensSteps;
     private final boolean interactive = Terminal.isInteractive();
     /** Identifies the permanent lines that have been printed, so that each appears only once. */
     private final Set<String> printedKeys = new HashSet<>();
@@ -29,7 +30,17 @@ public final class ProgressBoard {
     private int drawnLineCount;
 
     public ProgressBoard(PrintWriter out) {
+        this(out, true);
+    }
+
+    private ProgressBoard(PrintWriter out, boolean shortensSteps) {
         this.out = out;
+        this.shortensSteps = shortensSteps;
+    }
+
+    /** Returns a board that does not shorten the lines of finished steps to the terminal's width. */
+    public static ProgressBoard withWholeLines(PrintWriter out) {
+        return new ProgressBoard(out, false);
     }
 
     public void show(List<RunDetail> runs) {
@@ -61,11 +72,14 @@ public final class ProgressBoard {
             out.printf(
                     "  %s %-44s %6.1f s  %s%n",
                     step.status().equals("DONE") ? "✔" : "↩",
-                    Texts.fitWidth(prefix + step.title(), 44),
+                    shorten(prefix + step.title(), 44),
                     step.seconds(),
-                    Texts.fitWidth(
-                            step.evidence().stream().findFirst().orElse(""), Math.max(20, Terminal.width() - 60)));
+                    shorten(step.evidence().stream().findFirst().orElse(""), Math.max(20, Terminal.width() - 60)));
         }
+    }
+
+    private String shorten(String text, int width) {
+        return shortensSteps ? Texts.fitWidth(text, width) : text;
     }
 
     /** Prints each instruction for the operator once and untruncated, even if the output is a pipe. */

@@ -16,7 +16,7 @@ public final class Terminal {
      * Returns whether the output is an interactive terminal on which lines can be redrawn. The launcher script detects
      * this and sets {@code CONVOY_TTY}.
      */
-    static boolean isInteractive() {
+    public static boolean isInteractive() {
         return "1".equals(System.getenv("CONVOY_TTY")) && !"dumb".equals(System.getenv("TERM"));
     }
 }
