@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The sampled counts of rows that only one old replica has. Such a row is a failed write or a missed deletion, and the
@@ -30,6 +31,7 @@ record SingleReplicaRows(Map<String, ReplicaSample> samples, Optional<Set<String
 
     SingleReplicaRows {
         samples = Collections.unmodifiableMap(new TreeMap<>(samples));
+        provisional = provisional.map(tables -> Collections.unmodifiableSet(new TreeSet<>(tables)));
     }
 
     static SingleReplicaRows load(RunNotes notes, String datacenter) {

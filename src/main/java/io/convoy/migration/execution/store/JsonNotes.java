@@ -45,7 +45,7 @@ public final class JsonNotes implements RunNotes {
     @Override
     public synchronized <N extends Record> Optional<N> find(NoteKey<N> key) {
         Optional<String> change = changes.get(key.text());
-        return (change != null ? change : findStored(key.text())).map(json -> ParsedNotes.parse(key, json));
+        return (change != null ? change : findStored(key.text())).map(json -> read(json, key.type()));
     }
 
     @Override
@@ -57,9 +57,7 @@ public final class JsonNotes implements RunNotes {
 
     @Override
     public synchronized <N extends Record> void put(NoteKey<N> key, N note) {
-        String json = JsonStepMemory.write(note);
-        ParsedNotes.remember(key, json, note);
-        changes.put(key.text(), Optional.of(json));
+        changes.put(key.text(), Optional.of(JsonStepMemory.write(note)));
     }
 
     @Override

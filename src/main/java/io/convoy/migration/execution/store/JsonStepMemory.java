@@ -76,7 +76,13 @@ public final class JsonStepMemory {
     }
 
     static <M> Optional<M> read(String text, Class<M> type) throws JsonProcessingException {
-        return Optional.of(JSON.readValue(text, type));
+        Optional<M> known = ParsedNotes.find(text, type);
+        if (known.isPresent()) {
+            return known;
+        }
+        M parsed = JSON.readValue(text, type);
+        ParsedNotes.remember(text, parsed);
+        return Optional.of(parsed);
     }
 
     public Optional<String> initialJson() {
@@ -88,6 +94,8 @@ public final class JsonStepMemory {
     }
 
     static String write(Record memory) {
-        return Json.write(JSON, memory);
+        String text = Json.write(JSON, memory);
+        ParsedNotes.remember(text, memory);
+        return text;
     }
 }
