@@ -124,13 +124,13 @@ final class LateSteps {
         Duration streamingTime = rates.estimateStreaming(
                 rebuild, bytes, observed.listPeers(source).size());
         Duration comparisonTime = rates.estimateComparison(bytes);
-        drafts.add(
-                asLate(
-                        factory.draftRebuild(rebuild, streamingTime).withTitle("Copy " + names + " to " + target),
-                        "Each new replica reads from another old one, so that a quorum read finds whatever a quorum had."
-                                + " The freeze does not bind superusers. If a table of these keyspaces is truncated during the copy, clients of "
-                                + target
-                                + " can read its deleted rows again. This step then names the table, and waits until it is truncated once more."));
+        drafts.add(asLate(
+                factory.draftRebuild(rebuild, streamingTime).withTitle("Copy " + names + " to " + target),
+                "Each new replica reads from another old one, so that a quorum read finds whatever a quorum had."
+                        + " The freeze does not bind superusers. If a table of these keyspaces is truncated during the copy, clients of "
+                        + target
+                        + " can read its deleted rows again. This step then names the table, and waits until it is truncated once more."
+                        + " After a rollback during this step, they can read them until they have moved back."));
         observed.schema().get().stream()
                 .filter(keyspace -> keyspaces.contains(keyspace.name())
                         && !keyspace.viewNames().isEmpty())

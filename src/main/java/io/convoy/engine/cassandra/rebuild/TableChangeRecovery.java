@@ -45,9 +45,9 @@ import java.util.stream.Stream;
  */
 final class TableChangeRecovery {
 
-    private static final NoteKey<TableChangeLog> TABLE_CHANGE_LOG_KEY =
+    static final NoteKey<TableChangeLog> TABLE_CHANGE_LOG_KEY =
             new NoteKey<>("rebuild/table-changes", TableChangeLog.class);
-    private static final NoteKey<TableStates> TABLE_STATES_KEY = new NoteKey<>("rebuild/tables", TableStates.class);
+    static final NoteKey<TableStates> TABLE_STATES_KEY = new NoteKey<>("rebuild/tables", TableStates.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -173,8 +173,7 @@ final class TableChangeRecovery {
         if (tables.isEmpty() || !(outcome instanceof Outcome.Done || outcome instanceof Outcome.Waiting)) {
             return outcome;
         }
-        String problem = "The nodes of " + step.datacenter() + " may have deleted rows of " + String.join(", ", tables)
-                + ", truncated or created again during the copy";
+        String problem = describeSuspects(step, tables);
         Incident.recordOnce(context.notes(), problem, context.now());
         if (outcome instanceof Outcome.Waiting waiting) {
             return waiting.withProgress(waiting.progress().prependDetail(problem))
@@ -201,6 +200,11 @@ final class TableChangeRecovery {
                                 .toList(),
                         CHECK_INTERVAL)
                 .orElse(outcome);
+    }
+
+    static String describeSuspects(RebuildDatacenter copy, List<String> tables) {
+        return "The nodes of " + copy.datacenter() + " may have deleted rows of " + String.join(", ", tables)
+                + ", truncated or created again during the copy";
     }
 
     /** Adds what the checks have found to the evidence of a finished rebuild. */

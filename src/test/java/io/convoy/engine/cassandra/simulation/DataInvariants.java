@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,8 +34,8 @@ final class DataInvariants {
     /** A cutover without downtime cannot wait for the newest hints. The gate allows three minutes, plus a poll. */
     private static final Duration HINTS_IN_FLIGHT = Duration.ofMinutes(4);
 
-    /** Tells for which keyspaces the approved plan warns that truncated rows can be back at the moment. They must go again later. */
-    Predicate<String> mayTruncatedRowsBeBack = keyspace -> false;
+    /** Tells for which keyspaces and datacenters the approved plan warns that truncated rows can be back at the moment. They must go again later. */
+    BiPredicate<String, String> mayTruncatedRowsBeBack = (keyspace, datacenter) -> false;
 
     private final SimulatedCluster cluster;
     private final ServerRing ring;
@@ -93,7 +94,8 @@ final class DataInvariants {
             return;
         }
         if (isOvertakenUnderClients(row, promised, application)
-                || (promised.kind() == Cell.Kind.ABSENT && mayTruncatedRowsBeBack.test(row.table.keyspace()))) {
+                || (promised.kind() == Cell.Kind.ABSENT
+                        && mayTruncatedRowsBeBack.test(row.table.keyspace(), application.datacenter))) {
             return;
         }
         String clients = "clients of " + application.datacenter;

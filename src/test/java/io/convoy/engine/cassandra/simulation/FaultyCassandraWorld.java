@@ -4,6 +4,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.simulation.Beans;
 import io.convoy.simulation.SimulatedConvoy;
@@ -59,15 +60,22 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     @Override
     public void begin(SimulatedConvoy convoy) {
         job.begin(convoy::isUp);
-        dataInvariants.mayTruncatedRowsBeBack = keyspace -> warnsOfTruncatedRows(convoy.position(), keyspace);
+        dataInvariants.mayTruncatedRowsBeBack =
+                (keyspace, datacenter) -> warnsOfTruncatedRows(convoy.position(), keyspace, datacenter);
         simulated.clients.keepWriting(WRITE_INTERVAL);
         VirtualTime.every(COMPACTION_INTERVAL, () -> simulated.rows.compact(life.pick(simulated.ring.members)));
     }
 
-    private static boolean warnsOfTruncatedRows(Position position, String keyspace) {
-        return position.currentSteps(CassandraStep.RebuildDatacenter.class)
-                        .anyMatch(copy -> copy.keyspaces().contains(keyspace))
-                && position.plan().steps().get(position.step()).why().contains("can read its deleted rows again");
+    private static boolean warnsOfTruncatedRows(Position position, String keyspace, String datacenter) {
+        List<PlannedStep> steps = position.plan().steps();
+        boolean isRollback = position.direction() == RunState.Direction.BACK;
+        return (isRollback ? steps.stream() : Stream.of(steps.get(position.step())))
+                .anyMatch(step -> step.apply() instanceof CassandraStep.RebuildDatacenter copy
+                        && copy.keyspaces().contains(keyspace)
+                        && copy.datacenter().equals(datacenter)
+                        && step.why()
+                                .contains(
+                                        isRollback ? "until they have moved back" : "can read its deleted rows again"));
     }
 
     @Override
