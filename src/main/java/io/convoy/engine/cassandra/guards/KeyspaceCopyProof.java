@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.guards;
 
-import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
@@ -115,10 +114,9 @@ final class KeyspaceCopyProof implements ClientGateProof {
     private static boolean isExempt(
             String keyspace, Replication replication, ClientCutover cutover, Position position, StepContext context) {
         boolean isPlanned = cutover.comparison().keyspaces().contains(keyspace);
-        boolean isManaged = Keyspace.isSystem(keyspace)
-                || (context.cluster().movesToKubernetes() && Keyspace.isManagedByK8ssandra(keyspace));
+
         return replication.strategy().equals(Replication.LOCAL)
-                || (isManaged && !isPlanned)
+                || (ClientCutover.isManaged(keyspace, context) && !isPlanned)
                 || (cutover.isRollback() && !replication.isPerDatacenter())
                 || (isPlanned
                         && !cutover.isRollback()

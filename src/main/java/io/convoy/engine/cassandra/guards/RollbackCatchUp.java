@@ -32,12 +32,13 @@ record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, 
                 clusterAccess.readHintLossSnapshot(context.cluster(), ring.addresses(), context.now());
         UnprovenRanges unproven = UnprovenRanges.observe(context.notes(), reading, ring);
         List<Peer> newNodes = ring.peersIn(cutover.origin());
-        List<String> silent = newNodes.stream()
-                .filter(node -> !reading.hasNode(node.hostId()))
+        // The clients have also read what the nodes of a third datacenter have coordinated.
+        List<String> silent = ring.peers().stream()
+                .filter(node -> !node.datacenter().equals(cutover.destination()) && !reading.hasNode(node.hostId()))
                 .map(Peer::address)
                 .toList();
         // A datacenter of which no node answers may have taken writes since its last reading.
-        boolean isUnused = silent.size() < newNodes.size()
+        boolean isUnused = newNodes.stream().anyMatch(node -> reading.hasNode(node.hostId()))
                 && unproven.isIdleSince(
                         cutover.origin(),
                         unproven.findCopyStart(cutover.origin()).orElse(Instant.EPOCH));
@@ -53,25 +54,26 @@ record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, 
             return block("The writes of " + cutover.origin() + " do not reach " + cutover.destination()
                     + ". Restore the network between them");
         }
-        OpenLosses due = cutover.findLosses(unproven, layout).selectDueForReturningClients(unproven.isSmallCluster());
+        ClientCutover extended = cutover.withLateKeyspaces(layout, context);
+        OpenLosses due = extended.findLosses(unproven, layout).selectDueForReturningClients(unproven.isSmallCluster());
         if (due.isEmpty()) {
             return Optional.empty();
         }
         boolean isShort = DowntimeBound.allowsFullPass(context.cluster(), unproven);
         boolean isFull = !due.selectDueForClients(unproven.isSmallCluster()).equals(due);
-        return compare(due, isFull, downNodes)
+        return compare(extended.comparison().keyspaces(), due, isFull, downNodes)
                 .map(outcome ->
                         !isShort && outcome instanceof Outcome.Waiting waiting ? offerWaiver(waiting) : outcome);
     }
 
-    private Optional<Outcome> compare(OpenLosses due, boolean isFull, List<Peer> downNodes) {
+    private Optional<Outcome> compare(List<String> keyspaces, OpenLosses due, boolean isFull, List<Peer> downNodes) {
         String reason = due.describe() + " since the last comparison";
         List<String> missing = downNodes.stream()
                 .filter(node -> node.datacenter().equals(cutover.destination()))
                 .map(Peer::address)
                 .toList();
         return missing.isEmpty()
-                ? cutover.compare(cutover.comparison().keyspaces(), isFull, reason, clusterAccess, context)
+                ? cutover.compare(keyspaces, isFull, reason, clusterAccess, context)
                 : block(reason + ", and another needs every replica. Start or replace " + String.join(", ", missing));
     }
 
