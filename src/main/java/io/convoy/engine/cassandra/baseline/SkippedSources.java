@@ -23,8 +23,12 @@ public record SkippedSources(Set<String> addresses) {
         }
     }
 
-    /** Of two replicas, the comparison's own quorum read repairs the other, so that they no longer disagree on such a row. */
     public boolean canHideFailedWrites(Keyspace keyspace, String source) {
-        return !addresses.isEmpty() && keyspace.replication().replicasIn(source) == 2;
+        return !addresses.isEmpty() && doesComparisonHideDisagreement(keyspace, source);
+    }
+
+    /** Of two replicas, the comparison's own quorum read repairs the other, so that they no longer disagree on such a row. */
+    public static boolean doesComparisonHideDisagreement(Keyspace keyspace, String source) {
+        return keyspace.replication().replicasIn(source) == 2;
     }
 }

@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.baseline.SkippedSources;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Truncations;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a repair may copy data from the new datacenter to the old one. Until a keyspace has passed a
@@ -140,15 +142,23 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
         return isTruncated.size() > snapshot.ring().peers().size() / 2 && !isTruncated.containsValue(true);
     }
 
-    /** Returns the addresses of the nodes whose rows the copy may have left out, unless a sample would repair only some. */
-    Set<String> listSkippedSources(Keyspace keyspace) {
-        SkippedSources skipped = SkippedSources.load(context.notes(), step.datacenter());
-        boolean isSampled = PartSelection.of(step, Optional.of(scope), keyspace.name())
-                .percent()
-                .isPresent();
-        return !isSampled && isCopyFinished(keyspace.name()) && skipped.canHideFailedWrites(keyspace, step.source())
-                ? skipped.addresses()
-                : Set.of();
+    /**
+     * Returns whether a row that only the old side has may be a failed write of one replica, although no preview shows that.
+     * The copy has then skipped that replica, or has lost what it got from it. A sample would repair only some such rows.
+     */
+    boolean mayLackFailedWrites(Keyspace keyspace, Supplier<List<Peer>> replicas, OpenLosses open) {
+        if (!SkippedSources.doesComparisonHideDisagreement(keyspace, step.source())
+                || !isCopyFinished(keyspace.name())
+                || PartSelection.of(step, Optional.of(scope), keyspace.name())
+                        .percent()
+                        .isPresent()) {
+            return false;
+        }
+        Set<String> skipped =
+                SkippedSources.load(context.notes(), step.datacenter()).addresses();
+        return replicas.get().stream()
+                .anyMatch(
+                        node -> skipped.contains(node.address()) || mayHaveLostCopiedRows(Set.of(node.hostId()), open));
     }
 
     private boolean isLostSource(PossibleLoss loss) {

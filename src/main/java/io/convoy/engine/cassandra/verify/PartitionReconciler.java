@@ -101,11 +101,10 @@ record PartitionReconciler(
                     .filter(token -> across.contains(token)
                             && !trust.mayHaveLostCopiedRows(listHostIds(first.keyspace(), token), open))
                     .forEach(across::remove);
-            Set<String> skipped = trust.listSkippedSources(
-                    snapshot.findKeyspace(first.keyspace()).orElseThrow());
+            Keyspace keyspace = snapshot.findKeyspace(first.keyspace()).orElseThrow();
             tokens.stream()
-                    .filter(token -> !skipped.isEmpty()
-                            && listReplicas(first.keyspace(), token).stream().anyMatch(skipped::contains))
+                    .filter(token ->
+                            trust.mayLackFailedWrites(keyspace, () -> listReplicas(first.keyspace(), token), open))
                     .forEach(across::add);
             listOfSameTable(first, parts)
                     .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
@@ -124,18 +123,17 @@ record PartitionReconciler(
         return Reconciliation.start(first, Cause.ROWS, tokens, across);
     }
 
-    private List<String> listReplicas(String keyspace, long token) {
+    private List<Peer> listReplicas(String keyspace, long token) {
         NavigableMap<Long, List<String>> replicas = snapshot.readReplicasByEndToken(
                 snapshot.findKeyspace(keyspace).orElseThrow(),
                 snapshot.selectLiveNode(snapshot.addressesIn(List.of(step.datacenter()))));
-        return ReadCoordinatorSelector.findReplicas(replicas, token);
+        return ReadCoordinatorSelector.findReplicas(replicas, token).stream()
+                .flatMap(address -> snapshot.ring().findPeer(address).stream())
+                .toList();
     }
 
     private Set<String> listHostIds(String keyspace, long token) {
-        return listReplicas(keyspace, token).stream()
-                .flatMap(address -> snapshot.ring().findPeer(address).stream())
-                .map(Peer::hostId)
-                .collect(Collectors.toSet());
+        return listReplicas(keyspace, token).stream().map(Peer::hostId).collect(Collectors.toSet());
     }
 
     private boolean keepsTombstones(String keyspace, String name) {
