@@ -15,6 +15,7 @@ import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import io.convoy.inventory.model.NameFilter;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.NodeLayout;
@@ -231,6 +232,10 @@ final class ClusterSerializer {
         }
         target.throttle().ifPresent(throttle -> tree.put("throttle", throttle.toExactString()));
         target.canaryTopic().ifPresent(topic -> tree.put("canaryTopic", topic));
+        target.part().ifPresent(part -> {
+            putFilter(tree, "topics", part.topics());
+            putFilter(tree, "groups", part.groups());
+        });
         target.existing().ifPresent(existing -> putExisting(tree, existing));
         target.mirrorWorkers().ifPresent(workers -> tree.put("mirrorWorkers", workers));
         target.access().ifPresent(access -> tree.put("access", serializeAccess(access)));
@@ -258,6 +263,16 @@ final class ClusterSerializer {
                             .toList());
         }
         return tree;
+    }
+
+    private static void putFilter(Map<String, Object> tree, String key, NameFilter filter) {
+        Map<String, List<String>> patterns = new LinkedHashMap<>();
+        patterns.put("include", filter.include());
+        patterns.put("exclude", filter.exclude());
+        patterns.values().removeIf(List::isEmpty);
+        if (!patterns.isEmpty()) {
+            tree.put(key, patterns);
+        }
     }
 
     private static void putExisting(Map<String, Object> tree, ExistingTarget existing) {

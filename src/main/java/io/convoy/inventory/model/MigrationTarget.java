@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param waivers the clients, consumer groups and tables that the operator has exempted from safety checks; maps a name
  *     such as {@code group:reports} to the reason
  * @param existing present if the destination is a Kafka cluster that already runs
+ * @param part present if only some topics and groups of a Kafka cluster move
  */
 public record MigrationTarget(
         String strategy,
@@ -49,7 +50,8 @@ public record MigrationTarget(
         Optional<Integer> mirrorWorkers,
         Provisioning provisioning,
         Map<String, String> waivers,
-        Optional<ExistingTarget> existing) {
+        Optional<ExistingTarget> existing,
+        Optional<SourcePart> part) {
 
     /** The placeholder strategy that lets Convoy choose a strategy after it has inspected the Kafka cluster. */
     public static final String PROPOSED_KAFKA = "kafka-proposed";
@@ -93,6 +95,7 @@ public record MigrationTarget(
                 Optional.empty(),
                 Provisioning.DEFAULT,
                 Map.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -129,7 +132,8 @@ public record MigrationTarget(
                 mirrorWorkers,
                 provisioning,
                 waivers,
-                existing);
+                existing,
+                part);
     }
 
     /**

@@ -53,6 +53,9 @@ record CompletedMigration(Cluster before, String strategy) {
         Optional<Access> access = accessAfter(target, datacenters, observedAddresses);
         Map<String, String> labels = new TreeMap<>(before.labels());
         labels.remove(KafkaCluster.MANAGED_BY_LABEL);
+        if (target.part().isPresent()) {
+            labels.remove(ExistingTarget.TENANT_LABEL);
+        }
         if (target.existing().isPresent()) {
             labels.put(
                     ExistingTarget.TENANT_LABEL,

@@ -32,6 +32,11 @@ public record MovedCluster(Run run, ChangePlan plan, Cluster before, Cluster aft
         return plan.strategy().equals(SimulatedClusters.STRATEGY);
     }
 
+    /** Returns whether the run has left the old cluster running. */
+    public boolean keepsSource() {
+        return listSteps(Step.class).anyMatch(step -> step.traits().has(StepTrait.Flag.KEEPS_SOURCE));
+    }
+
     /** Returns how long the old nodes keep their data after the run, or empty if the run has deleted it. */
     public Optional<Duration> findKeepOldData() {
         return plan.outline().stream(StepTrait.KeepsOldData.class)

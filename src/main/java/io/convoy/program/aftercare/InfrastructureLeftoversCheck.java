@@ -6,6 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.aftercare.AftercareCheck;
 import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.ItemContext;
@@ -73,6 +74,18 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                     listNamesToCheck(cluster).isEmpty()
                             ? ItemDefinition.Start.MANUAL
                             : ItemDefinition.Start.AUTOMATIC));
+        }
+        if (cluster.keepsSource()) {
+            items.add(new ItemDefinition(
+                    "old-topics",
+                    "The source's owner has retired what has moved",
+                    "The old cluster still accepts records, which nothing copies. Revoke the moved clients' rights there now. Have its owner check that "
+                            + SourcePart.of(cluster.before())
+                                    .map(part -> "the topics " + part.topics().describe()
+                                            + " have not grown, and delete them.")
+                                    .orElse("no topic has grown or was left out, and delete the cluster."),
+                    DUE_AFTER,
+                    ItemDefinition.Start.MANUAL));
         }
         cluster.plan().outline().stream(StepTrait.LeavesReleases.class)
                 .findFirst()

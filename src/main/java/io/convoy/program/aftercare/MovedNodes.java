@@ -29,7 +29,7 @@ public record MovedNodes(
                 cluster.plan().outline().nodesOf(cluster.after().kind().word());
         Map<String, List<PlannedNode>> retired = new TreeMap<>(planned.retired());
         Map<String, List<PlannedNode>> added = new TreeMap<>(planned.added());
-        if (retired.isEmpty()) {
+        if (retired.isEmpty() && !cluster.keepsSource()) {
             addFromInventory(retired, cluster.before().replacedDatacenters(), cluster.name());
         }
         if (added.isEmpty() && ExistingTarget.of(cluster.before()).isEmpty()) {

@@ -1,17 +1,23 @@
 package io.convoy.cli.demo;
 
+import io.convoy.engine.kafka.existing.ServiceAuthorizer;
 import io.convoy.engine.kafka.existing.TenantCluster;
 import io.convoy.engine.kafka.twoclusters.KafkaClusterPair;
 import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.nodes.KafkaLayout;
+import io.convoy.lab.nodes.LabNode;
+import io.convoy.lab.nodes.ServerPlugins;
 import io.convoy.lab.nodes.TestLab;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Assertions;
 
 /** The packaged Convoy, a source of one broker, and a {@link TenantCluster} as its destination. */
@@ -29,7 +35,7 @@ final class ExistingClusterRig implements AutoCloseable {
             fleet: lab
             defaults: {environment: development, provider: lab, region: loopback}
             clusters:
-              - name: ledger
+              - name: %s
                 kind: kafka
                 version: 4.3.1
                 metadata: {mode: kraft}
@@ -52,19 +58,44 @@ final class ExistingClusterRig implements AutoCloseable {
 
     /** Starts both clusters, and returns the destination. */
     TenantCluster startClusters() throws Exception {
+        return startClusters(Map.of());
+    }
+
+    /** Starts the source with these further settings, and with {@link ServiceAuthorizer} if they name it. */
+    TenantCluster startClusters(Map<String, String> sourceSettings) throws Exception {
         DIRECTORY.deleteServerData();
         LabFiles.deleteTree(FILES);
         Files.createDirectories(FILES);
         resources.add(KafkaClusterPair::deleteNodes);
         TenantCluster destination = TenantCluster.start("*", () -> {
             TestLab.stopSource();
-            KafkaLayout source = KafkaLayout.newCluster("ledger", FROM, "127.22.1", 1)
-                    .withSettings(ClicksAndViews.SINGLE_BROKER_SETTINGS);
-            TestLab.lab().defineKafkaCluster(source.cluster(), source.orders()).start();
-            return source;
+            return startBroker(KafkaLayout.newCluster("ledger", FROM, "127.22.1", 1), sourceSettings);
         });
         resources.add(destination);
         return destination;
+    }
+
+    /** Starts another cluster of one broker, which has no authorizer. */
+    void addCluster(KafkaLayout layout) throws IOException {
+        resources.add(startBroker(layout, Map.of())::retire);
+    }
+
+    private static LabNode startBroker(KafkaLayout layout, Map<String, String> extraSettings) throws IOException {
+        Map<String, String> settings = new TreeMap<>(ClicksAndViews.SINGLE_BROKER_SETTINGS);
+        settings.putAll(extraSettings);
+        LabNode broker = TestLab.lab()
+                .defineKafkaCluster(
+                        layout.cluster(), layout.withSettings(settings).orders())
+                .nodes()
+                .get(0);
+        ServerPlugins.launchWith(ServiceAuthorizer.class, broker);
+        broker.awaitReady(Duration.ofMinutes(5));
+        return broker;
+    }
+
+    /** Imports an entry of the source under this name, with these keys of its target. */
+    static void importEntry(TestConvoy convoy, String name, String targetKeys) {
+        convoy.importInventory((INVENTORY.formatted(name) + targetKeys.indent(6)).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Starts Convoy, and imports the cluster with these keys of its target, one to a line. */
@@ -76,8 +107,7 @@ final class ExistingClusterRig implements AutoCloseable {
                         "CONVOY_SECRETS_DIRECTORIES",
                         TestLab.DIRECTORY.resolve("lab-secrets").toString()));
         resources.addFirst(convoy);
-        convoy.importInventory(
-                (INVENTORY + (TenantCluster.targetYaml() + targetKeys).indent(6)).getBytes(StandardCharsets.UTF_8));
+        importEntry(convoy, "ledger", TenantCluster.targetYaml() + targetKeys);
         return convoy;
     }
 

@@ -35,10 +35,14 @@ final class RunOperator {
     }
 
     static RunOperator start(TestConvoy convoy, JsonNode plan, int number) {
+        return start(convoy, plan, number, "wave-" + number);
+    }
+
+    static RunOperator start(TestConvoy convoy, JsonNode plan, int number, String wave) {
         assertThat(plan.findParents("severity"))
                 .noneMatch(finding -> finding.path("severity").asText().equalsIgnoreCase("blocker"));
         convoy.approvePlan(plan);
-        convoy.startWave("wave-" + number);
+        convoy.startWave(wave);
         return new RunOperator(convoy, convoy.awaitRunId(number));
     }
 

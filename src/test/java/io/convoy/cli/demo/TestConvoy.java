@@ -35,7 +35,7 @@ final class TestConvoy implements AutoCloseable {
 
     private final DemoDirectory demoDirectory;
     private final Map<String, String> secrets;
-    private final ClusterName clusterName;
+    private ClusterName clusterName;
     private final int port = DemoDirectory.findFreePort();
     private DemoServer server;
 
@@ -45,6 +45,11 @@ final class TestConvoy implements AutoCloseable {
         this.secrets = secrets;
         UnpackedPostgres.copyInto(demoDirectory.home());
         this.server = DemoServer.start(demoDirectory, port, secrets);
+    }
+
+    /** Directs the operator's calls to another inventory entry. */
+    void selectCluster(ClusterName name) {
+        clusterName = name;
     }
 
     ConvoyClient client() {

@@ -241,6 +241,7 @@ class InventoryRoundTripTest {
                                         "zoo.cfg/dataDir",
                                         "/data/${node.name}")),
                 random.nextBoolean() ? Map.of() : Map.of("group:nightly: 1", "no: it's #gone"),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -70,6 +70,7 @@ public final class TargetBuilder {
                 mirrorWorkers,
                 provisioning,
                 template.waivers(),
-                template.existing());
+                template.existing(),
+                template.part());
     }
 }

@@ -3,7 +3,9 @@ package io.convoy.engine.kafka.acls;
 import io.convoy.engine.kafka.acls.TopicVisibility.BrokerLogs;
 import io.convoy.engine.kafka.connection.ClusterStateReader;
 import io.convoy.engine.kafka.connection.ExistingTopics;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.inventory.model.NameFilter;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +28,8 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
@@ -97,6 +101,19 @@ public final class AclReader {
 
     /** Reads the operations that Convoy's Kafka user may perform on the cluster and on each topic that it can list. */
     public LoginRights readRights() {
+        return readRights(topic -> true, readVisibility());
+    }
+
+    /** Reads the rights on these topics of a cluster that is left for another, and that may refuse to show its log directories. */
+    public LoginRights readSourceRights(NameFilter topics) {
+        return readRights(
+                topics::matches,
+                OptionalCall.attempt(this::readVisibility)
+                        .orElseGet(() -> readVisibility(List.of(), Set.of()))
+                        .select(topics));
+    }
+
+    private LoginRights readRights(Predicate<String> isSelected, TopicVisibility visibility) {
         Set<AclOperation> onCluster = awaiter.await(
                 admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
                         .authorizedOperations(),
@@ -105,7 +122,8 @@ public final class AclReader {
         new ExistingTopics(admin, awaiter)
                 .awaitTopics(
                         admin.describeTopics(
-                                        listTopics(), new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                                        listTopics().stream().filter(isSelected).toList(),
+                                        new DescribeTopicsOptions().includeAuthorizedOperations(true))
                                 .topicNameValues(),
                         name -> name,
                         "describing the login's rights on topics")
@@ -113,7 +131,7 @@ public final class AclReader {
                         .filter(operations -> !operations.isEmpty())
                         .ifPresent(operations -> onTopics.put(name, operations)));
         return new LoginRights(
-                Optional.ofNullable(onCluster).filter(operations -> !operations.isEmpty()), onTopics, readVisibility());
+                Optional.ofNullable(onCluster).filter(operations -> !operations.isEmpty()), onTopics, visibility);
     }
 
     private Set<Integer> listLiveBrokers() {
@@ -174,6 +192,8 @@ public final class AclReader {
                 "listing ACLs",
                 cause -> cause instanceof SecurityDisabledException
                         || cause instanceof UnknownServerException
+                        || cause instanceof ClusterAuthorizationException
+                        || cause instanceof InvalidRequestException
                         || cause instanceof UnsupportedVersionException);
         if (error.isPresent()) {
             // If security is disabled, no topic is hidden. Any other error means that the authorizer cannot list its

@@ -47,7 +47,7 @@ public record LoginRights(
      * and partitions are reassigned to them.
      */
     public List<Finding> checkSharedCluster(Cluster cluster) {
-        List<Finding> findings = checkVisibility();
+        List<Finding> findings = checkVisibility(false);
         Stream.of(AclOperation.ALTER, AclOperation.ALTER_CONFIGS)
                 .filter(operation -> onCluster
                         .filter(allowed -> !allowed.contains(operation))
@@ -70,8 +70,8 @@ public record LoginRights(
     /**
      * Lists the rights that Convoy's Kafka user lacks in the source cluster for a migration to a separate new cluster.
      */
-    public List<Finding> checkTwoClusters() {
-        List<Finding> findings = checkVisibility();
+    public List<Finding> checkTwoClusters(boolean keepsSource) {
+        List<Finding> findings = checkVisibility(keepsSource);
         checkTopics(
                         AclOperation.READ,
                         InternalTopics::isUserTopic,
@@ -80,7 +80,7 @@ public record LoginRights(
         return findings;
     }
 
-    private List<Finding> checkVisibility() {
+    private List<Finding> checkVisibility(boolean keepsSource) {
         List<Finding> findings = new ArrayList<>();
         if (!visibility.hidden().isEmpty()) {
             findings.add(new Finding(
@@ -88,7 +88,9 @@ public record LoginRights(
                     "hidden topics",
                     "The brokers' log directories hold topics that Convoy's login may not describe: "
                             + MigrationBlocker.abbreviateList(visibility.hidden())
-                            + ". They would not be moved, and would be deleted with the old brokers.",
+                            + (keepsSource
+                                    ? ". They would not be moved."
+                                    : ". They would not be moved, and would be deleted with the old brokers."),
                     HOW_TO_GRANT));
         }
         List<String> patterns = visibility.deniedPatterns().stream()
@@ -100,8 +102,10 @@ public record LoginRights(
                     "hidden topics",
                     "Convoy cannot show that its login would see topics named "
                             + MigrationBlocker.abbreviateList(patterns)
-                            + ". If a broker's log directories cannot be read, for example once it has"
-                            + " stopped, its deletion waits for that right or for an override.",
+                            + (keepsSource
+                                    ? ". Unless the log directories show them, they stay behind unnoticed."
+                                    : ". If a broker's log directories cannot be read, for example once it has"
+                                            + " stopped, its deletion waits for that right or for an override."),
                     HOW_TO_GRANT));
         }
         return findings;

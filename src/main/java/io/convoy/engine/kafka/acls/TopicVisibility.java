@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.acls;
 
+import io.convoy.inventory.model.NameFilter;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.StepObjection;
 import java.time.Instant;
@@ -78,6 +79,14 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
                             "Convoy's login may not describe such topics, and not all log directories can be read")));
         }
         return losses;
+    }
+
+    /** Leaves out the hidden topics and the patterns that the filter does not select. */
+    public TopicVisibility select(NameFilter topics) {
+        return new TopicVisibility(
+                brokers,
+                hidden.stream().filter(topics::matches).collect(Collectors.toSet()),
+                deniedPatterns.stream().filter(topics::overlaps).collect(Collectors.toSet()));
     }
 
     /** Returns whether all log directories of the expected number of brokers were read. */

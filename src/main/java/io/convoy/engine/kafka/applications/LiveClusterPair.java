@@ -73,10 +73,9 @@ final class LiveClusterPair implements ClusterPair {
 
     @Override
     public List<ProducerTrace> listProducers(String datacenter) {
-        return producers.computeIfAbsent(datacenter, side -> admin(side)
-                .withAdmin(ProducerReader::new)
-                .sampleProducers()
-                .traces());
+        return producers.computeIfAbsent(
+                datacenter,
+                side -> ProducerReader.of(admin(side)).sampleProducers().traces());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.convoy.engine.kafka.clients;
 
-import io.convoy.engine.kafka.connection.GroupReader;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
@@ -65,16 +64,22 @@ public final class ClientSurvey {
 
     private static ClientInventory readInventory(
             TopicAndGroupAdmin source, Set<ClientSoftware> software, List<String> failures) {
-        Collection<ConsumerGroupDescription> groups =
-                source.withAdmin(GroupReader::describeConsumerGroups).values();
+        Collection<ConsumerGroupDescription> groups = source.describeConsumerGroups();
         return new ClientInventory(
                 GroupMemberReader.listMembers(groups),
                 groups.stream().collect(Collectors.toMap(ConsumerGroupDescription::groupId, ClientSurvey::listTopics)),
-                Set.copyOf(source.withAdmin(ProducerReader::new)
-                        .listTransactionalIds()
-                        .values()),
+                listTransactionalIds(source),
                 software,
                 failures);
+    }
+
+    private static Set<String> listTransactionalIds(TopicAndGroupAdmin source) {
+        ProducerReader reader = ProducerReader.of(source);
+        return source.isPart()
+                ? reader.sampleProducers().traces().stream()
+                        .flatMap(trace -> ClientNames.findTransactionalId(trace.name()).stream())
+                        .collect(Collectors.toSet())
+                : Set.copyOf(reader.listTransactionalIds().values());
     }
 
     private static Set<String> listTopics(ConsumerGroupDescription group) {

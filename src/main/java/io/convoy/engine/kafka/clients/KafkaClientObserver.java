@@ -37,12 +37,12 @@ public final class KafkaClientObserver implements ClientObserver {
     public Census listClients(Cluster cluster, Instant now) {
         TopicAndGroupAdmin source = connections.getTopicAdminForSide(
                 cluster, cluster.datacenters().get(0).name());
-        Map<String, List<GroupMember>> members = source.withAdmin(GroupMemberReader::new).listMembers().stream()
+        Map<String, List<GroupMember>> members = GroupMemberReader.listMembers(source.describeConsumerGroups()).stream()
                 .collect(Collectors.groupingBy(GroupMember::group));
         List<ObservedClient> clients = new ArrayList<>();
         source.listConsumerGroups()
                 .forEach(group -> clients.addAll(listConsumers(group, members.getOrDefault(group.name(), List.of()))));
-        ProducerReader reader = source.withAdmin(ProducerReader::new);
+        ProducerReader reader = ProducerReader.of(source);
         ProducerSample producers = reader.sampleProducers();
         producers.traces().forEach(trace -> clients.add(trace.toObservedClient()));
         NonIdempotentWrites untraceable = reader.tryFindNonIdempotentWrites(now).withoutCanaryOf(cluster);

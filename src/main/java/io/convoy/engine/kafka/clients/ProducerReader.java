@@ -2,6 +2,8 @@ package io.convoy.engine.kafka.clients;
 
 import io.convoy.engine.kafka.connection.ClusterStateReader;
 import io.convoy.engine.kafka.connection.ExistingTopics;
+import io.convoy.engine.kafka.connection.KafkaAccessException;
+import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.Batches;
 import io.convoy.engine.kafka.model.MigrationBlocker;
@@ -22,6 +24,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
@@ -34,9 +37,20 @@ public final class ProducerReader {
     private static final Duration RECENT_WRITE_WINDOW = Duration.ofHours(1);
 
     private final Admin admin;
+    private final Predicate<String> isSelected;
     private final ClusterStateReader.FutureAwaiter awaiter;
 
     public ProducerReader(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+        this(admin, awaiter, topic -> true);
+    }
+
+    /** Creates a reader for one side of a move, which leaves out the topics that a partial move does not select. */
+    public static ProducerReader of(TopicAndGroupAdmin side) {
+        return side.withAdmin((admin, awaiter) -> new ProducerReader(admin, awaiter, side::selectsTopic));
+    }
+
+    private ProducerReader(Admin admin, ClusterStateReader.FutureAwaiter awaiter, Predicate<String> isSelected) {
+        this.isSelected = isSelected;
         this.admin = admin;
         this.awaiter = awaiter;
     }
@@ -160,7 +174,7 @@ public final class ProducerReader {
                         .toList();
     }
 
-    /** Returns the transactional ids by producer id. The map is empty if the brokers are older than 3.0. */
+    /** Returns the transactional ids by producer id. The map is empty if the brokers are older than 3.0, or refuse the call. */
     Map<Long, String> listTransactionalIds() {
         try {
             return awaiter.await(admin.listTransactions().all(), "listing transactions").stream()
@@ -169,7 +183,7 @@ public final class ProducerReader {
                             TransactionListing::transactionalId,
                             (first, second) -> second));
         } catch (UnreachableKafkaException e) {
-            if (e.getCause() instanceof UnsupportedVersionException) {
+            if (e.isRefusalOfCall()) {
                 return Map.of();
             }
             throw e;
@@ -177,7 +191,9 @@ public final class ProducerReader {
     }
 
     private List<List<TopicPartition>> listPartitionBatches() {
-        Collection<String> topics = awaiter.await(admin.listTopics().names(), "listing topics");
+        Collection<String> topics = awaiter.await(admin.listTopics().names(), "listing topics").stream()
+                .filter(isSelected)
+                .toList();
         return Batches.split(
                 new ExistingTopics(admin, awaiter)
                         .describe(topics).values().stream()
@@ -202,7 +218,9 @@ public final class ProducerReader {
     private static Optional<String> findPermanentReason(UnreachableKafkaException failure) {
         return failure.getCause() instanceof UnsupportedVersionException
                 ? Optional.of("brokers older than 2.8 do not list their producers")
-                : failure.findOperatorMessage();
+                : failure.describeFailure()
+                        .filter(reason -> failure instanceof KafkaAccessException
+                                || failure.getCause() instanceof InvalidRequestException);
     }
 
     /**

@@ -38,12 +38,41 @@ public final class AccessAdmin {
         List<String> unsupported = new ArrayList<>();
         Map<ClientQuotaEntity, Map<String, Double>> quotas =
                 readIfSupported(AccessRules.QUOTAS, unsupported, this::readQuotas);
-        Set<String> users = readIfSupported(
+        Set<String> users = readUsers(unsupported);
+        return new AccessRules(readAcls(), quotas, users, unsupported);
+    }
+
+    /** Reads the rules as far as the cluster lists them, and names the calls that it refuses. */
+    AccessRules readListedRules() {
+        List<String> unsupported = new ArrayList<>();
+        List<OptionalCall> refused = new ArrayList<>();
+        return new AccessRules(
+                attempt(OptionalCall.ACLS, refused, this::readAcls).orElse(Optional.empty()),
+                attempt(
+                                OptionalCall.QUOTAS,
+                                refused,
+                                () -> readIfSupported(AccessRules.QUOTAS, unsupported, this::readQuotas))
+                        .orElse(Map.of()),
+                attempt(OptionalCall.USERS, refused, () -> readUsers(unsupported))
+                        .orElse(Set.of()),
+                unsupported,
+                refused);
+    }
+
+    private static <T> Optional<T> attempt(OptionalCall call, List<OptionalCall> refused, Supplier<T> request) {
+        Optional<T> result = OptionalCall.attempt(request);
+        if (result.isEmpty()) {
+            refused.add(call);
+        }
+        return result;
+    }
+
+    private Set<String> readUsers(List<String> unsupported) {
+        return readIfSupported(
                         AccessRules.USERS,
                         unsupported,
                         () -> awaiter.await(admin.describeUserScramCredentials().all(), "asking for users"))
                 .keySet();
-        return new AccessRules(readAcls(), quotas, users, unsupported);
     }
 
     /**
@@ -66,7 +95,7 @@ public final class AccessAdmin {
         return awaiter.await(admin.describeClientQuotas(ClientQuotaFilter.all()).entities(), "asking for quotas");
     }
 
-    private Optional<Set<AclBinding>> readAcls() {
+    Optional<Set<AclBinding>> readAcls() {
         try {
             return Optional.of(Set.copyOf(
                     awaiter.await(admin.describeAcls(AclBindingFilter.ANY).values(), "asking for ACLs")));

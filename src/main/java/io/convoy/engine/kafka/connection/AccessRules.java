@@ -20,12 +20,14 @@ import org.apache.kafka.common.resource.ResourceType;
  *     second
  * @param users the names of the SCRAM users; Kafka does not reveal their passwords
  * @param unsupported the names of the features that the cluster's version is too old to describe
+ * @param refused the calls that the cluster has refused, so that it may have further rules
  */
 public record AccessRules(
         Optional<Set<AclBinding>> acls,
         Map<ClientQuotaEntity, Map<String, Double>> quotas,
         Set<String> users,
-        List<String> unsupported) {
+        List<String> unsupported,
+        List<OptionalCall> refused) {
 
     public static final String QUOTAS = "quotas";
     public static final String USERS = "SCRAM users";
@@ -38,6 +40,15 @@ public record AccessRules(
         quotas = Map.copyOf(quotas);
         users = Set.copyOf(users);
         unsupported = List.copyOf(unsupported);
+        refused = List.copyOf(refused);
+    }
+
+    public AccessRules(
+            Optional<Set<AclBinding>> acls,
+            Map<ClientQuotaEntity, Map<String, Double>> quotas,
+            Set<String> users,
+            List<String> unsupported) {
+        this(acls, quotas, users, unsupported, List.of());
     }
 
     /**
@@ -65,7 +76,8 @@ public record AccessRules(
                                 .collect(Collectors.toSet())),
                         quotas,
                         users,
-                        unsupported);
+                        unsupported,
+                        refused);
     }
 
     private boolean limitsTopicReadAcl(AclBinding acl) {

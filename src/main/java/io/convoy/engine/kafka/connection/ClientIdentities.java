@@ -26,7 +26,7 @@ public record ClientIdentities(Set<String> groups, Set<String> transactionalIds)
 
     public static ClientIdentities read(TopicAndGroupAdmin cluster) {
         TenantAdmin admin = cluster.withAdmin(TenantAdmin::new);
-        return new ClientIdentities(admin.listGroups().keySet(), admin.listTransactionalIds());
+        return new ClientIdentities(cluster.listGroupNames(), admin.listTransactionalIds());
     }
 
     /** Returns all that the run has ever seen in the source, except other tenants' names. */

@@ -24,11 +24,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -76,7 +79,24 @@ public final class ClusterStateReader {
 
     KafkaView readState() {
         LiveBrokers liveBrokers = readLiveBrokers();
-        Map<Integer, Map<String, LogDirDescription>> directories = describeLogDirs(liveBrokers.ids());
+        return readView(liveBrokers, describeLogDirs(liveBrokers.ids()), topic -> true, this::listReassignments);
+    }
+
+    /** Reads the selected topics of a cluster that is left for another. Sizes are zero if it refuses to tell them. */
+    KafkaView readSourceState(Predicate<String> isSelected) {
+        LiveBrokers liveBrokers = readLiveBrokers();
+        return readView(
+                liveBrokers,
+                OptionalCall.attempt(() -> describeLogDirs(liveBrokers.ids())).orElse(Map.of()),
+                isSelected,
+                () -> OptionalCall.attempt(this::listReassignments).orElse(Map.of()));
+    }
+
+    private KafkaView readView(
+            LiveBrokers liveBrokers,
+            Map<Integer, Map<String, LogDirDescription>> directories,
+            Predicate<String> isSelected,
+            Supplier<Map<TopicPartition, PartitionReassignment>> reassignmentReader) {
         List<LiveBroker> brokers = liveBrokers.brokers().stream()
                 .map(broker -> withFreeSpace(
                         broker, directories.getOrDefault(broker.id().value(), Map.of())))
@@ -84,7 +104,7 @@ public final class ClusterStateReader {
         return new KafkaView(
                 liveBrokers.clusterId(),
                 brokers,
-                readPartitions(computePartitionSizes(directories)),
+                readPartitions(computePartitionSizes(directories), isSelected, reassignmentReader),
                 toDisks(directories));
     }
 
@@ -211,10 +231,13 @@ public final class ClusterStateReader {
         return previous.withRefreshed(sameBrokers ? previous.brokers() : liveBrokers.brokers(), refreshed);
     }
 
-    private List<PartitionState> readPartitions(Map<TopicPartition, Long> sizes) {
-        Set<String> names = new TopicNameReader(admin, awaiter).listNames();
-        Map<String, Integer> minInSync = readMinInSync(names);
-        Map<TopicPartition, PartitionReassignment> reassignments = listReassignments();
+    private List<PartitionState> readPartitions(
+            Map<TopicPartition, Long> sizes,
+            Predicate<String> isSelected,
+            Supplier<Map<TopicPartition, PartitionReassignment>> reassignmentReader) {
+        Map<String, Integer> minInSync = readMinInSync(new TopicNameReader(admin, awaiter)
+                .listNames().stream().filter(isSelected).collect(Collectors.toSet()));
+        Map<TopicPartition, PartitionReassignment> reassignments = reassignmentReader.get();
         return toPartitionStates(
                 describeTopics(minInSync.keySet()),
                 reassignments,
@@ -333,8 +356,13 @@ public final class ClusterStateReader {
     private Map<String, Integer> readMinInSync(Set<String> topics) {
         Map<ConfigResource, Config> configs = new ExistingTopics(admin, awaiter).describeConfigs(topics);
         Map<String, Integer> minInSync = new HashMap<>();
+        // Redpanda does not report the setting.
         configs.forEach((resource, config) -> minInSync.put(
-                resource.name(), Integer.parseInt(config.get(MIN_IN_SYNC).value())));
+                resource.name(),
+                Optional.ofNullable(config.get(MIN_IN_SYNC))
+                        .map(ConfigEntry::value)
+                        .map(Integer::parseInt)
+                        .orElse(1)));
         return minInSync;
     }
 

@@ -3,13 +3,13 @@ package io.convoy.engine.kafka.connection;
 import static java.util.Objects.requireNonNull;
 
 import io.convoy.common.base.NeedsNoProof;
-import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.model.PartitionId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** Reads and commits the offsets of named consumer groups. A group that Kafka refuses does not hold up the others. */
-public record GroupOffsetAdmin(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+public record GroupOffsetAdmin(Admin admin, ClusterStateReader.FutureAwaiter awaiter, Predicate<String> isMoved) {
     /**
      * A group in one cluster. One that does not exist has no members and no offsets.
      *
@@ -67,18 +67,18 @@ public record GroupOffsetAdmin(Admin admin, ClusterStateReader.FutureAwaiter awa
         return groups;
     }
 
-    private static Group toGroup(
+    private Group toGroup(
             ConsumerGroupDescription description, Map<TopicPartition, OffsetAndMetadata> committed, boolean isStable) {
         Map<PartitionId, OffsetAndMetadata> offsets = new TreeMap<>();
         committed.forEach((partition, offset) -> {
-            if (offset != null && InternalTopics.isUserTopic(partition.topic())) {
+            if (offset != null && isMoved.test(partition.topic())) {
                 offsets.put(new PartitionId(partition.topic(), partition.partition()), offset);
             }
         });
         Set<String> topics = description.members().stream()
                 .flatMap(member -> member.assignment().topicPartitions().stream())
                 .map(TopicPartition::topic)
-                .filter(InternalTopics::isUserTopic)
+                .filter(isMoved)
                 .collect(Collectors.toSet());
         return new Group(
                 !description.members().isEmpty() || !isStable, description.isSimpleConsumerGroup(), topics, offsets);

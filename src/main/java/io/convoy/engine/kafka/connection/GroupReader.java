@@ -29,19 +29,32 @@ public final class GroupReader {
 
     private static final Set<GroupState> INACTIVE_STATES = Set.of(GroupState.EMPTY, GroupState.DEAD);
 
+    /** The brokers of Amazon MSK and of Confluent run consumers of their own. */
+    private static final List<String> VENDOR_PREFIXES =
+            List.of("amazon.msk.canary.group.", "ConfluentTelemetryReporterSampler-");
+
     private GroupReader() {}
+
+    static boolean isUserGroup(String name) {
+        return VENDOR_PREFIXES.stream().noneMatch(name::startsWith);
+    }
 
     public static List<String> listConsumerGroupNames(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         return awaiter
                 .await(admin.listGroups(ListGroupsOptions.forConsumerGroups()).all(), "listing groups")
                 .stream()
                 .map(GroupListing::groupId)
+                .filter(GroupReader::isUserGroup)
                 .toList();
     }
 
     public static Map<String, ConsumerGroupDescription> describeConsumerGroups(
             Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
-        List<String> names = listConsumerGroupNames(admin, awaiter);
+        return describeNamedGroups(listConsumerGroupNames(admin, awaiter), admin, awaiter);
+    }
+
+    static Map<String, ConsumerGroupDescription> describeNamedGroups(
+            List<String> names, Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         // Convoy's Kafka user may be able to list a group that it is not authorized to describe. Await each description
         // separately, so that the error names that group.
         Map<String, ConsumerGroupDescription> descriptions = new TreeMap<>();

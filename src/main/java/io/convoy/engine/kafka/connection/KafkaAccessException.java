@@ -10,8 +10,24 @@ import java.util.Optional;
  */
 public final class KafkaAccessException extends UnreachableKafkaException implements RequiresOperatorAction {
 
+    private final boolean isLoggedIn;
+
     public KafkaAccessException(String message) {
+        this(message, false);
+    }
+
+    private KafkaAccessException(String message, boolean isLoggedIn) {
         super(message);
+        this.isLoggedIn = isLoggedIn;
+    }
+
+    static KafkaAccessException ofAuthorization(String message) {
+        return new KafkaAccessException(message, true);
+    }
+
+    @Override
+    public boolean isRefusalOfCall() {
+        return isLoggedIn;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.inventory.model.NodeDirectory;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.store.StoredMembers;
@@ -113,19 +114,22 @@ public class KafkaConnections implements KafkaConnector {
                         cluster.name() + " " + datacenter,
                         KafkaConnection.forDatacenter(cluster, datacenter),
                         List::of));
-        return limitToTenant(admin, cluster, datacenter, Optional.empty());
+        return limitToSide(admin, cluster, datacenter, Optional.empty());
     }
 
     /** Returns the operations for one side of a run. In an existing destination they see only the run's topics and groups. */
     public TopicAndGroupAdmin getTopicAdminForSide(StepContext context, String datacenter) {
         Cluster cluster = context.cluster();
-        return limitToTenant(
-                        getTopicAdminForSide(cluster, datacenter), cluster, datacenter, Optional.of(context.notes()))
+        return limitToSide(getTopicAdminForSide(cluster, datacenter), cluster, datacenter, Optional.of(context.notes()))
                 .recordIn(context.cache().getOrCreate(PollSnapshot.class, datacenter, PollSnapshot::new));
     }
 
-    private static TopicAndGroupAdmin limitToTenant(
+    private static TopicAndGroupAdmin limitToSide(
             TopicAndGroupAdmin admin, Cluster cluster, String datacenter, Optional<RunNotes> notes) {
+        if (cluster.findDatacenter(datacenter).isPresent()) {
+            return admin.limitTo(
+                    SourcePart.of(cluster).<SourceScope>map(PartScope::new).orElseGet(SourceScope::new));
+        }
         return ExistingTarget.isAt(cluster, datacenter)
                 ? admin.limitTo(new TenantScope(MigrationNodes.of(cluster).mirrorAlias(), notes))
                 : admin;

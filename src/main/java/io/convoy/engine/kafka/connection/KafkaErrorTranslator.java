@@ -38,7 +38,7 @@ final class KafkaErrorTranslator {
             return new KafkaAccessException(describeAuthenticationFailure(cause));
         }
         return cause instanceof AuthorizationException
-                ? new KafkaAccessException(describeAuthorizationFailure(action, cause))
+                ? KafkaAccessException.ofAuthorization(describeAuthorizationFailure(action, cause))
                 : new UnreachableKafkaException(
                         "Kafka reported an error while " + action
                                 + (cause instanceof TimeoutException ? describeKerberosTrap() : ""),

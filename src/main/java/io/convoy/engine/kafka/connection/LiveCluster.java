@@ -70,7 +70,7 @@ public final class LiveCluster {
         return new LiveCluster(admin, timeout, errorTranslator, directory::toInventoryAddress);
     }
 
-    private ClusterStateReader stateReader() {
+    ClusterStateReader stateReader() {
         return new ClusterStateReader(admin, this::await, toInventoryAddress);
     }
 

@@ -17,7 +17,6 @@ import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerS
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Implements {@link TopicLogs} by reading a running cluster. */
 public class LiveTopicLogs implements TopicLogs {
@@ -71,7 +70,7 @@ public class LiveTopicLogs implements TopicLogs {
                     .filter(producer -> producer.coordinatorEpoch().isPresent())
                     .count());
         } catch (UnreachableKafkaException e) {
-            if (e.getCause() instanceof UnsupportedVersionException) {
+            if (e.isRefusalOfCall()) {
                 return OptionalInt.empty();
             }
             throw e;

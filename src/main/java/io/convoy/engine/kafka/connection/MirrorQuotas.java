@@ -13,6 +13,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
  * limits no other client, and only a quota of the login's own user takes precedence.
  */
 public record MirrorQuotas(MigrationNodes nodes) {
+    private static final String TASK_INFIX = "|MirrorSourceConnector-";
     private static final String KEY = "consumer_byte_rate";
 
     /** Brokers never deliver a batch that exceeds ten seconds of the quota, and a batch has up to 1 MiB by default. */
@@ -36,7 +37,12 @@ public record MirrorQuotas(MigrationNodes nodes) {
     public AccessRules removeFrom(AccessRules rules) {
         Map<ClientQuotaEntity, Map<String, Double>> others = new HashMap<>(rules.quotas());
         others.keySet().removeIf(this::isOwn);
-        return new AccessRules(rules.acls(), others, rules.users(), rules.unsupported());
+        return new AccessRules(rules.acls(), others, rules.users(), rules.unsupported(), rules.refused());
+    }
+
+    /** Returns whether the quota throttles the MirrorMaker of any move. */
+    static boolean isMirrorQuota(ClientQuotaEntity entity) {
+        return String.valueOf(entity.entries().get(ClientQuotaEntity.CLIENT_ID)).contains(TASK_INFIX);
     }
 
     private boolean isOwn(ClientQuotaEntity entity) {
@@ -54,6 +60,6 @@ public record MirrorQuotas(MigrationNodes nodes) {
     }
 
     private String clientIdPrefix() {
-        return nodes.mirrorAlias() + "->" + nodes.destination().name() + "|MirrorSourceConnector-";
+        return nodes.mirrorAlias() + "->" + nodes.destination().name() + TASK_INFIX;
     }
 }

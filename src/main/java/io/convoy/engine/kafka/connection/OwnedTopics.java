@@ -20,7 +20,7 @@ import org.apache.kafka.common.Uuid;
  * recreated under one of these names is another topic.
  *
  * @param ids the id of each topic, by name
- * @param borrowed those of them that the run did not create but may use, by an operator's waiver; they are never deleted
+ * @param borrowed those of them that the run did not create but may use, by the plan or an operator's waiver; they are never deleted
  * @param pending the names that were free and that the run is about to create
  */
 public record OwnedTopics(Map<String, String> ids, Set<String> borrowed, Set<String> pending) {

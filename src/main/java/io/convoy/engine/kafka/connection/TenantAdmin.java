@@ -123,7 +123,8 @@ public record TenantAdmin(Admin admin, ClusterStateReader.FutureAwaiter awaiter)
                 && isUnused(topic);
     }
 
-    private boolean isUnused(TopicDescription topic) {
+    /** Returns whether the topic has never been written to. */
+    public boolean isUnused(TopicDescription topic) {
         Map<TopicPartition, OffsetSpec> request = topic.partitions().stream()
                 .collect(Collectors.toMap(
                         info -> new TopicPartition(topic.name(), info.partition()), info -> OffsetSpec.latest()));
@@ -136,12 +137,12 @@ public record TenantAdmin(Admin admin, ClusterStateReader.FutureAwaiter awaiter)
         Map<String, Boolean> groups = new TreeMap<>();
         awaiter.await(admin.listGroups().all(), "listing groups")
                 .forEach(group -> groups.put(group.groupId(), GroupReader.hasMembers(group)));
+        groups.keySet().removeIf(name -> !GroupReader.isUserGroup(name));
         return groups;
     }
 
     /** Describes the consumer groups that the login may describe. */
-    Map<String, ConsumerGroupDescription> describeVisibleGroups() {
-        List<String> names = GroupReader.listConsumerGroupNames(admin, awaiter);
+    Map<String, ConsumerGroupDescription> describeVisibleGroups(List<String> names) {
         Map<String, ConsumerGroupDescription> groups = new TreeMap<>();
         admin.describeConsumerGroups(names).describedGroups().forEach((name, result) -> {
             String action = "describing group " + name;

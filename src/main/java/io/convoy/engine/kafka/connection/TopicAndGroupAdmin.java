@@ -58,19 +58,19 @@ public final class TopicAndGroupAdmin implements LogReader {
     private final LiveCluster cluster;
     private final ClusterStateReader.FutureAwaiter awaiter;
     private final Consumers consumers;
-    private final Optional<TenantScope> scope;
+    private final ClusterScope scope;
     private final PollSnapshot snapshot;
     private final boolean usesSnapshot;
 
     TopicAndGroupAdmin(Admin admin, LiveCluster cluster, Consumers consumers) {
-        this(admin, cluster, consumers, Optional.empty(), new PollSnapshot(), false);
+        this(admin, cluster, consumers, ClusterScope.WHOLE, new PollSnapshot(), false);
     }
 
     private TopicAndGroupAdmin(
             Admin admin,
             LiveCluster cluster,
             Consumers consumers,
-            Optional<TenantScope> scope,
+            ClusterScope scope,
             PollSnapshot snapshot,
             boolean usesSnapshot) {
         this.snapshot = snapshot;
@@ -82,8 +82,8 @@ public final class TopicAndGroupAdmin implements LogReader {
         this.consumers = consumers;
     }
 
-    TopicAndGroupAdmin limitTo(TenantScope newScope) {
-        return new TopicAndGroupAdmin(admin, cluster, consumers, Optional.of(newScope), new PollSnapshot(), false);
+    TopicAndGroupAdmin limitTo(ClusterScope newScope) {
+        return new TopicAndGroupAdmin(admin, cluster, consumers, newScope, new PollSnapshot(), false);
     }
 
     TopicAndGroupAdmin recordIn(PollSnapshot shared) {
@@ -100,11 +100,12 @@ public final class TopicAndGroupAdmin implements LogReader {
 
     /** Reads the brokers and partitions. Of an existing destination, whose disks are not Convoy's, it reads only the brokers. */
     public KafkaView readState() {
-        if (scope.isEmpty()) {
-            return cluster.readState();
-        }
-        LiveBrokers brokers = readLiveBrokers();
-        return new KafkaView(brokers.clusterId(), brokers.brokers(), List.of());
+        return scope.readState(cluster.stateReader());
+    }
+
+    /** Returns false for the topics that a partial move leaves in its source. */
+    public boolean selectsTopic(String name) {
+        return scope.selectsTopic(name);
     }
 
     public Traffic readTraffic(KafkaView view, Instant now) {
@@ -143,13 +144,14 @@ public final class TopicAndGroupAdmin implements LogReader {
                 .toList();
     }
 
-    /** Reads the KRaft quorum; returns empty if the cluster uses ZooKeeper. */
+    /** Reads the KRaft quorum; returns empty if the cluster uses ZooKeeper, or is a source that refuses the call. */
     public Optional<Quorum> readQuorum() {
-        return cluster.readQuorum();
+        return scope.attempt(cluster::readQuorum).orElse(Optional.empty());
     }
 
     public Map<BrokerId, BrokerConfiguration> readBrokerConfigs(Collection<BrokerId> brokers) {
-        return new BrokerConfigReader(admin, awaiter).readBrokerConfigs(brokers);
+        return scope.attempt(() -> cluster.readBrokerConfigs(brokers)).orElseGet(() -> brokers.stream()
+                .collect(Collectors.toMap(broker -> broker, broker -> BrokerConfiguration.UNKNOWN)));
     }
 
     /** Lists all topics except internal ones, sorted by name. */
@@ -184,17 +186,10 @@ public final class TopicAndGroupAdmin implements LogReader {
     private Map<String, TopicDescription> readDescriptions() {
         // The definitions would lack a topic that later readings have.
         snapshot.topics().forget();
-        if (scope.isPresent()) {
-            return scope.get().describeTopics(withAdmin(TenantAdmin::new));
-        }
-        Set<String> names = new TopicNameReader(admin, awaiter)
-                .listConfirmedNames().stream()
-                        .filter(InternalTopics::isUserTopic)
-                        .collect(Collectors.toSet());
-        return new ExistingTopics(admin, awaiter).describe(names);
+        return scope.describeTopics(withAdmin(TenantAdmin::new));
     }
 
-    Map<String, Map<String, String>> readTopicSettings(Collection<String> topics) {
+    public Map<String, Map<String, String>> readTopicSettings(Collection<String> topics) {
         Map<ConfigResource, Config> configs = new ExistingTopics(admin, awaiter).describeConfigs(topics);
         Map<String, Map<String, String>> settings = new HashMap<>();
         configs.forEach((resource, config) -> settings.put(
@@ -296,19 +291,57 @@ public final class TopicAndGroupAdmin implements LogReader {
     }
 
     public List<GroupState> listConsumerGroups() {
-        Map<String, ConsumerGroupDescription> descriptions = scope.isPresent()
-                ? withAdmin(TenantAdmin::new).describeVisibleGroups()
-                : GroupReader.describeConsumerGroups(admin, awaiter);
+        return scope.selectGroups(listVisibleGroups());
+    }
+
+    /** Lists the consumer groups with all of their topics, also those that do not belong to the move. */
+    public List<GroupState> listVisibleGroups() {
+        return toGroupStates(describeVisibleGroups());
+    }
+
+    /** Describes the members of the consumer groups that belong to the move. */
+    public Collection<ConsumerGroupDescription> describeConsumerGroups() {
+        Map<String, ConsumerGroupDescription> groups = describeVisibleGroups();
+        if (isPart()) {
+            groups.keySet()
+                    .retainAll(scope.selectGroups(toGroupStates(groups)).stream()
+                            .map(GroupState::name)
+                            .collect(Collectors.toSet()));
+        }
+        return groups.values();
+    }
+
+    /** Lists the names of the groups of all kinds, except those that a partial move leaves in its source. */
+    Set<String> listGroupNames() {
+        Set<String> names =
+                new HashSet<>(withAdmin(TenantAdmin::new).listGroups().keySet());
+        if (isPart()) {
+            List<GroupState> consumers = listVisibleGroups();
+            names.removeIf(scope.toGroupNameFilter().negate());
+            consumers.forEach(group -> names.remove(group.name()));
+            scope.selectGroups(consumers).forEach(group -> names.add(group.name()));
+        }
+        return names;
+    }
+
+    public boolean isPart() {
+        return scope instanceof PartScope;
+    }
+
+    private Map<String, ConsumerGroupDescription> describeVisibleGroups() {
+        return scope.describeGroups(GroupReader.listConsumerGroupNames(admin, awaiter), withAdmin(TenantAdmin::new));
+    }
+
+    private List<GroupState> toGroupStates(Map<String, ConsumerGroupDescription> descriptions) {
         Map<String, Map<TopicPartition, OffsetAndMetadata>> committed = readCommittedOffsets(descriptions.keySet());
-        List<GroupState> groups = descriptions.values().stream()
+        return descriptions.values().stream()
                 .map(group -> toGroupState(group, committed.getOrDefault(group.groupId(), Map.of())))
                 .toList();
-        return scope.map(tenant -> tenant.selectGroups(groups)).orElse(groups);
     }
 
     /** Lists the share groups and streams groups, whose read positions Convoy cannot determine. */
     public List<NonConsumerGroup> listNonConsumerGroups() {
-        Predicate<String> isRelevant = toGroupNameFilter();
+        Predicate<String> isRelevant = scope.toGroupNameFilter();
         return GroupReader.listNonConsumerGroups(admin, awaiter).stream()
                 .filter(group -> isRelevant.test(group.name()))
                 .toList();
@@ -316,15 +349,11 @@ public final class TopicAndGroupAdmin implements LogReader {
 
     /** Lists the Kafka Connect clusters and schema registries that run on this cluster. */
     public List<ServiceGroup> listServiceGroups() {
-        return listServiceGroups(toGroupNameFilter());
+        return listServiceGroups(scope.toGroupNameFilter());
     }
 
     public List<ServiceGroup> listServiceGroups(Predicate<String> isRelevant) {
         return GroupReader.listServiceGroups(admin, awaiter, isRelevant);
-    }
-
-    private Predicate<String> toGroupNameFilter() {
-        return scope.map(TenantScope::toGroupNameFilter).orElse(group -> true);
     }
 
     /**
@@ -405,12 +434,14 @@ public final class TopicAndGroupAdmin implements LogReader {
 
     /** Returns the alias under which MirrorMaker keeps its state in this cluster, given the source's datacenter. */
     public String toMirrorAlias(String source) {
-        return scope.map(TenantScope::mirrorAlias).orElse(source);
+        return scope.toMirrorAlias(source);
     }
 
     public AccessRules readAccessRules() {
-        return scope.isPresent()
-                ? withAdmin(TenantAdmin::new).readRules()
-                : accessAdmin().readRules();
+        return scope.readRules(withAdmin(TenantAdmin::new));
+    }
+
+    public GroupOffsetAdmin groupOffsetAdmin() {
+        return new GroupOffsetAdmin(admin, awaiter, topic -> InternalTopics.isUserTopic(topic) && selectsTopic(topic));
     }
 }

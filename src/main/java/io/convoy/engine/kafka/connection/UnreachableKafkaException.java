@@ -31,6 +31,11 @@ public class UnreachableKafkaException extends RuntimeException {
         return Optional.empty();
     }
 
+    /** Returns whether the cluster accepts the login, but refuses or does not know this call. */
+    public boolean isRefusalOfCall() {
+        return isRefusal();
+    }
+
     /** Returns whether the cluster has answered, and would refuse the request again. */
     public boolean isRefusal() {
         return this instanceof KafkaAccessException

@@ -2,10 +2,12 @@ package io.convoy.engine.kafka.existing;
 
 import io.convoy.common.base.HostResolver;
 import io.convoy.engine.kafka.connection.AccessRules;
+import io.convoy.engine.kafka.connection.CallProbe;
 import io.convoy.engine.kafka.connection.ClientIdentities;
 import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.OffsetsRetention;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.InternalTopics;
@@ -42,6 +44,10 @@ public final class ExistingClusterPreflight {
     private final MigrationNodes nodes;
     private final ExistingTarget target;
     private final MakeTopics step;
+
+    /** The ids of the topics that the plan adopts. */
+    private final Map<String, String> adopted;
+
     private final TopicAndGroupAdmin source;
     private final TopicAndGroupAdmin destination;
     private final TenantAdmin admin;
@@ -54,10 +60,11 @@ public final class ExistingClusterPreflight {
      */
     public record Result(List<Finding> findings, ClientIdentities foreign) {}
 
-    private ExistingClusterPreflight(KafkaConnections connections, Cluster cluster, MakeTopics step) {
+    private ExistingClusterPreflight(KafkaConnections connections, Cluster cluster, CheckExistingCluster check) {
         this.nodes = MigrationNodes.of(cluster);
         this.target = nodes.existingTarget().orElseThrow();
-        this.step = step;
+        this.step = check.topics();
+        this.adopted = check.adoptedTopics().orElse(Map.of());
         this.source = connections.getTopicAdminForSide(cluster, step.source());
         this.destination = connections.getTopicAdminForSide(cluster, step.destination());
         this.admin = destination.withAdmin(TenantAdmin::new);
@@ -69,7 +76,7 @@ public final class ExistingClusterPreflight {
      * @throws UnreachableKafkaException if one of the clusters cannot be read
      */
     public static Result check(KafkaConnections connections, Cluster cluster, CheckExistingCluster step) {
-        return new ExistingClusterPreflight(connections, cluster, step.topics()).checkAll();
+        return new ExistingClusterPreflight(connections, cluster, step).checkAll();
     }
 
     private Result checkAll() {
@@ -98,8 +105,60 @@ public final class ExistingClusterPreflight {
         ClientIdentities foreign = checkIdentities(moved);
         checkReservedPrefixes(foreign);
         checkAccess(topics, moved, foreign);
+        checkCalls();
         checkOffsetsRetention();
         return new Result(findings, foreign);
+    }
+
+    private void checkCalls() {
+        Set<String> topics = admin.listTopicNames();
+        List<OptionalCall> refused = MirrorCallCheck.listRefused(destination, topics);
+        if (isMirrored()) {
+            block(
+                    "refused calls",
+                    step.destination() + MirrorCallCheck.PROBLEM,
+                    refused.stream().map(OptionalCall::request).toList(),
+                    MirrorCallCheck.REMEDY);
+        } else {
+            refused.forEach(call -> findings.add(new Finding(
+                    Finding.Severity.WARNING,
+                    "blind spot",
+                    call.describeRefusal(step.destination()),
+                    "Have the producers' owners check that their records arrive.")));
+        }
+        if (destination.withAdmin(CallProbe::new).lacksTopicIds(topics)) {
+            findings.add(new Finding(
+                    Finding.Severity.BLOCKER,
+                    "topic ids",
+                    step.destination() + " reports no topic ids, so Convoy cannot tell its topics from other tenants'.",
+                    "Upgrade the destination."));
+        }
+    }
+
+    /** Returns the adopted topics that are still the same and empty, and names the settings that their owner's tool must learn. */
+    private Set<String> checkAdoptedTopics(List<TopicDefinition> sourceTopics, List<TopicDefinition> desired) {
+        if (adopted.isEmpty()) {
+            return Set.of();
+        }
+        Map<String, String> empty =
+                new TreeMap<>(new DestinationReader(nodes, destination).findEmptyTopics(sourceTopics));
+        empty.entrySet().retainAll(adopted.entrySet());
+        Map<String, Map<String, String>> settings = destination.readTopicSettings(empty.keySet());
+        List<String> changes = new ArrayList<>();
+        desired.forEach(topic -> topic.listDifferencesFrom(settings.getOrDefault(topic.name(), Map.of()))
+                .forEach((key, value) -> changes.add(key + "=" + value + " on " + topic.name())));
+        findings.add(
+                new Finding(
+                        Finding.Severity.WARNING,
+                        "adopted topics",
+                        step.destination() + " has these topics, which are empty: "
+                                + MigrationBlocker.abbreviateList(empty.keySet())
+                                + ". Convoy fills them but never deletes them, so they keep their records after a rollback."
+                                + (changes.isEmpty()
+                                        ? ""
+                                        : " It sets " + MigrationBlocker.abbreviateList(changes) + "."),
+                        "Approve only if they are yours. Declare the source's settings in the tool that manages them, and pause it during the move: a reset retention can delete copies."));
+        return empty.keySet();
     }
 
     private void checkOffsetsRetention() {
@@ -135,6 +194,7 @@ public final class ExistingClusterPreflight {
                             topics.listDesired(sourceTopics, new MakeTopics(step.source(), step.destination())))
                     .refusals());
         }
+        refusals.keySet().removeAll(checkAdoptedTopics(sourceTopics, desired));
         Set<String> listed = admin.listTopicNames();
         List<String> colliding = new ArrayList<>();
         List<String> denied = new ArrayList<>();
@@ -154,7 +214,7 @@ public final class ExistingClusterPreflight {
                 "colliding topics",
                 step.destination() + " already has these topics",
                 colliding,
-                "Use other names in the source, or choose another destination. Convoy fills only topics that it creates.");
+                "Use other names in the source, or choose another destination. A new plan adopts a topic only if it was never written or read, and has the same partitions and enough replicas.");
         block(
                 "target rights",
                 "Convoy's login lacks CREATE or DESCRIBE_CONFIGS in " + step.destination() + " on the topics",
@@ -220,6 +280,7 @@ public final class ExistingClusterPreflight {
                 .map(prefix -> prefix + "convoy-visibility-probe")
                 .toList());
         Set<String> names = new HashSet<>(admin.listTopicNames());
+        names.removeAll(adopted.keySet());
         names.addAll(foreign.groups());
         block(
                 "target.reservedPrefixes",
@@ -243,13 +304,7 @@ public final class ExistingClusterPreflight {
         findings.addAll(TenantAccessFindings.of(target, acls, sourceRules, rules, topics));
         Optional<Set<AclOperation>> clusterRights = admin.readClusterRights();
         List<String> lacking = new ArrayList<>();
-        if (rules.acls().isPresent()
-                && !rules.allAcls().containsAll(acls.translateAll())
-                && clusterRights
-                        .filter(rights -> !rights.contains(AclOperation.ALTER))
-                        .isPresent()) {
-            lacking.add("ALTER on the cluster, to create ACLs");
-        }
+
         // ACLs bind neither an IAM login nor a super user, who alone has the brokers' own right.
         if (!KafkaConnection.forSide(nodes, step.destination()).security().usesIam()
                 && clusterRights

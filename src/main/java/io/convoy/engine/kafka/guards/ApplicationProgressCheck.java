@@ -47,7 +47,7 @@ final class ApplicationProgressCheck implements StepPrecondition {
 
     private static boolean beginsDeletion(Step step, Position position, StepContext context) {
         return TwoClusterRun.of(position.plan())
-                .filter(run -> TwoClusterRun.deletesBrokers(step, run.source())
+                .filter(run -> TwoClusterRun.givesUp(step, run.source())
                         && !ClusterTeardownCheck.hasProof(run.source(), context.notes()))
                 .isPresent();
     }

@@ -17,6 +17,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.ClearDestination;
 import io.convoy.migration.plan.model.TwoClusterStep.DropTopics;
 import io.convoy.migration.provision.ProvisionerSelector;
@@ -68,6 +69,7 @@ public final class DrainedClusterGuard implements DeletionGuard {
     @Override
     public boolean covers(Deletable subject, Step step, Position position) {
         return subject instanceof Deletable.Topics topics
+                && !(step instanceof TwoClusterStep.LeaveSource)
                 && TwoClusterRun.of(position.plan())
                         .flatMap(run -> findDatacenter(step, run))
                         .equals(Optional.of(topics.datacenter()));
@@ -80,8 +82,8 @@ public final class DrainedClusterGuard implements DeletionGuard {
         boolean mayHoldData = datacenter.equals(run.source())
                 || TwoClusterRun.mayDestinationHoldData(position.plan(), context.notes());
         return step instanceof RetireNodes retire
-                ? teardown.check(retire, mayHoldData, context, () -> verifyDrained(datacenter, run, context))
-                : verifyDrained(datacenter, run, context);
+                ? teardown.check(retire, mayHoldData, context, () -> verifyDrained(datacenter, step, run, context))
+                : verifyDrained(datacenter, step, run, context);
     }
 
     private static Optional<String> findDatacenter(Step step, TwoClusterRun run) {
@@ -91,7 +93,7 @@ public final class DrainedClusterGuard implements DeletionGuard {
         return step instanceof DropTopics drop
                 ? Optional.of(drop.destination())
                 : Stream.of(run.source(), run.destination())
-                        .filter(datacenter -> TwoClusterRun.deletesBrokers(step, datacenter))
+                        .filter(datacenter -> TwoClusterRun.givesUp(step, datacenter))
                         .findFirst();
     }
 
@@ -103,9 +105,9 @@ public final class DrainedClusterGuard implements DeletionGuard {
      * <p>Nothing in the cluster is changed. The method stores the end offsets with the run, for later checks and for
      * the report, and records that the new cluster may hold data.
      */
-    private Optional<Outcome> verifyDrained(String datacenter, TwoClusterRun run, StepContext context) {
+    private Optional<Outcome> verifyDrained(String datacenter, Step step, TwoClusterRun run, StepContext context) {
         ClusterContents contents = clusters.openSide(context, datacenter);
-        TopicLosses losses = new TopicLosses(datacenter, context);
+        TopicLosses losses = new TopicLosses(datacenter, step, context);
         Optional<Outcome> hiddenTopicsOutcome = losses.checkLogDirectories(contents);
         DestinationInUse.recordIn(context.notes());
         if (hiddenTopicsOutcome.isPresent()) {
@@ -132,7 +134,7 @@ public final class DrainedClusterGuard implements DeletionGuard {
                 .putMeasurement(
                         "kafka/last-proof/" + datacenter,
                         ends.toMeasurement(
-                                "End offsets of " + datacenter + " at the last check before its deletion",
+                                losses.nameLastCheck(),
                                 "The end offsets were compared with those of every earlier check, and"
                                         + " with the committed offsets of all consumer groups.",
                                 List.of(

@@ -13,6 +13,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,9 +36,9 @@ final class ExpiringOffsetsCheck implements StepPrecondition {
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
         return position.findCurrentStep()
-                .filter(GeneralStep.RetireNodes.class::isInstance)
+                .filter(step -> step instanceof GeneralStep.RetireNodes || step instanceof TwoClusterStep.LeaveSource)
                 .flatMap(step -> TwoClusterRun.of(position.plan())
-                        .filter(run -> run.isMirrored() && TwoClusterRun.deletesBrokers(step, run.source())))
+                        .filter(run -> run.isMirrored() && TwoClusterRun.givesUp(step, run.source())))
                 // A new cluster inherits the setting. After the proof, the source may have stopped.
                 .filter(run -> ExistingTarget.isAt(context.cluster(), run.destination())
                         && !ClusterTeardownCheck.hasProof(run.source(), context.notes()))

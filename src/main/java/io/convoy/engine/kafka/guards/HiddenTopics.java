@@ -2,6 +2,8 @@ package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.acls.LoginRights;
 import io.convoy.engine.kafka.acls.TopicVisibility;
+import io.convoy.engine.kafka.connection.OptionalCall;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -45,6 +47,20 @@ record HiddenTopics(List<String> names) {
                                         + (isComplete ? " before the brokers were stopped" : " with brokers down"),
                                 context.now()));
         return visibility;
+    }
+
+    /** Objects to the hidden topics that should have moved. Nothing is deleted, so unread log directories are only a blind spot. */
+    static Optional<Outcome> checkKeptSource(ClusterContents contents, StepContext context) {
+        return OptionalCall.attempt(
+                        () -> contents.readVisibility(contents.readBrokers().ids(), Set.of()))
+                .flatMap(visibility -> StepObjections.raise(
+                        KafkaCode.TOPICS_HIDDEN,
+                        context,
+                        "The move is incomplete, because ACLs hide topics from Convoy. " + LoginRights.HOW_TO_GRANT,
+                        visibility
+                                .select(SourcePart.topicsOf(context.cluster()))
+                                .listHiddenTopics(),
+                        RECHECK_INTERVAL));
     }
 
     /**

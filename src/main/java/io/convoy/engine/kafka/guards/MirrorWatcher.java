@@ -12,7 +12,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
-import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
+import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.MirrorTopics;
 import jakarta.inject.Inject;
@@ -66,8 +66,7 @@ public final class MirrorWatcher implements RunWatcher {
         return position.direction() == Direction.FORWARD
                 && position.startedSteps(ProvisionNodes.class)
                         .anyMatch(step -> step.software().equals(MirrorSettings.SOFTWARE))
-                && position.startedSteps(RetireNodes.class)
-                        .noneMatch(step -> TwoClusterRun.deletesBrokers(step, run.source()));
+                && position.startedSteps(Step.class).noneMatch(step -> TwoClusterRun.givesUp(step, run.source()));
     }
 
     private static boolean isDue(StepContext context) {

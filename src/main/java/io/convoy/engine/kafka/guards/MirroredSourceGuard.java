@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -73,10 +74,10 @@ public final class MirroredSourceGuard implements DeletionGuard {
         return TwoClusterRun.of(position.plan())
                 .filter(run -> run.isMirrored() && position.direction() == Direction.FORWARD)
                 .map(TwoClusterRun::source)
-                .filter(source -> TwoClusterRun.deletesBrokers(step, source)
+                .filter(source -> TwoClusterRun.givesUp(step, source)
                         || (TwoClusterRun.stopsMirror(step)
                                 && position.completedSteps().stream()
-                                        .noneMatch(done -> TwoClusterRun.deletesBrokers(done, source))))
+                                        .noneMatch(done -> TwoClusterRun.givesUp(done, source))))
                 .map(source ->
                         TopicLosses.ofWholeCluster(source, "Every record there that MirrorMaker has not copied"));
     }
@@ -90,9 +91,11 @@ public final class MirroredSourceGuard implements DeletionGuard {
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
         boolean hasMirror = position.completedSteps().stream().noneMatch(TwoClusterRun::stopsMirror);
-        return TwoClusterRun.stopsMirror(step)
-                ? verifyFullyMirrored(run, hasMirror, context)
-                : teardown.check((RetireNodes) step, true, context, () -> verifyFullyMirrored(run, hasMirror, context));
+        Supplier<Optional<Outcome>> proof =
+                () -> verifyFullyMirrored(run, hasMirror, new TopicLosses(run.source(), step, context), context);
+        return TwoClusterRun.deletesBrokers(step, run.source())
+                ? teardown.check((RetireNodes) step, true, context, proof)
+                : proof.get();
     }
 
     /**
@@ -102,9 +105,10 @@ public final class MirroredSourceGuard implements DeletionGuard {
      *
      * @param hasMirror whether no completed step has stopped MirrorMaker yet
      */
-    private Optional<Outcome> verifyFullyMirrored(TwoClusterRun run, boolean hasMirror, StepContext context) {
+    private Optional<Outcome> verifyFullyMirrored(
+            TwoClusterRun run, boolean hasMirror, TopicLosses losses, StepContext context) {
         ClusterContents source = clusters.openSide(context, run.source());
-        TopicLosses losses = new TopicLosses(run.source(), context);
+
         Optional<Outcome> hiddenTopicsOutcome = losses.checkLogDirectories(source);
         if (hiddenTopicsOutcome.isPresent()) {
             return hiddenTopicsOutcome;
@@ -136,7 +140,7 @@ public final class MirroredSourceGuard implements DeletionGuard {
                 .putMeasurement(
                         "kafka/last-proof/" + run.source(),
                         ends.toMeasurement(
-                                "End offsets of " + run.source() + " at the last check before its deletion",
+                                losses.nameLastCheck(),
                                 "The end offsets were compared with those of every earlier check, and"
                                         + " with the offsets that MirrorMaker has recorded. Each copied partition"
                                         + " has a log in "

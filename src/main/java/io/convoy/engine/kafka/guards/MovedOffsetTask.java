@@ -102,7 +102,7 @@ final class MovedOffsetTask implements BackgroundTask, ClientGateProof {
     private boolean expiresSooner(TopicAndGroupAdmin destination, Position position, StepContext context) {
         String source = TwoClusterRun.of(position.plan()).orElseThrow().source();
         return OffsetsRetention.readMinutes(destination)
-                < (ClusterTeardownCheck.hasProof(source, context.notes())
+                < (TwoClusterRun.hasLeft(source, position, context.notes())
                         ? OffsetsRetention.DEFAULT_MINUTES
                         : OffsetsRetention.readMinutes(connections.getTopicAdminForSide(context, source)));
     }

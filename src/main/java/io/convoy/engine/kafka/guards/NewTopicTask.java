@@ -52,7 +52,7 @@ public final class NewTopicTask implements BackgroundTask {
                         .isEmpty()) {
             position.completedSteps(MakeTopics.class)
                     .reduce((earlier, later) -> later)
-                    .filter(step -> !ClusterTeardownCheck.hasProof(step.source(), context.notes()))
+                    .filter(step -> !TwoClusterRun.hasLeft(step.source(), position, context.notes()))
                     .ifPresent(step -> follow(step, position, context));
         }
     }

@@ -34,7 +34,7 @@ public final class RepeatedCopyTask implements BackgroundTask {
             return;
         }
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
-        if (ClusterTeardownCheck.hasProof(run.source(), context.notes())
+        if (TwoClusterRun.hasLeft(run.source(), position, context.notes())
                 || MirrorWatcher.listPlannedIds(position)
                         .noneMatch(connections
                                 .getTopicAdminForSide(context, run.destination())

@@ -13,6 +13,8 @@ import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,13 +34,27 @@ final class TopicLosses {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final String datacenter;
+    private final boolean keepsCluster;
     private final StepContext context;
     private final Map<String, String> detailsByTopic = new TreeMap<>();
     private final List<Integer> silentBrokers = new ArrayList<>();
 
     TopicLosses(String datacenter, StepContext context) {
+        this(datacenter, false, context);
+    }
+
+    TopicLosses(String datacenter, Step step, StepContext context) {
+        this(datacenter, step instanceof TwoClusterStep.LeaveSource, context);
+    }
+
+    private TopicLosses(String datacenter, boolean keepsCluster, StepContext context) {
         this.datacenter = datacenter;
+        this.keepsCluster = keepsCluster;
         this.context = context;
+    }
+
+    String nameLastCheck() {
+        return "End offsets of " + datacenter + " at the last check" + (keepsCluster ? "" : " before its deletion");
     }
 
     /**
@@ -59,6 +75,9 @@ final class TopicLosses {
         if (ExistingTarget.isAt(context.cluster(), datacenter)) {
             // Only topics that the run knows by their ids are deleted there.
             return Optional.empty();
+        }
+        if (keepsCluster) {
+            return HiddenTopics.checkKeptSource(contents, context);
         }
         TopicVisibility visibility =
                 HiddenTopics.readVisibility(contents, contents.readBrokers().ids(), datacenter, context);
@@ -113,7 +132,10 @@ final class TopicLosses {
         Optional<Outcome> outcome = StepObjections.raise(
                 KafkaCode.RECORDS_WOULD_BE_LOST,
                 context,
-                "Nothing in " + datacenter + " is deleted yet. " + remedy,
+                (keepsCluster
+                                ? "The move cannot leave " + datacenter + " yet. "
+                                : "Nothing in " + datacenter + " is deleted yet. ")
+                        + remedy,
                 objections,
                 RECHECK_INTERVAL);
         if (outcome.isEmpty() && !silentBrokers.isEmpty()) {

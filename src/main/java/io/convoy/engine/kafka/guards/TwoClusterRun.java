@@ -112,6 +112,19 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
                 && retire.datacenter().equals(datacenter);
     }
 
+    /** Returns whether the step ends the use of the cluster, whether it deletes the brokers or leaves them running. */
+    static boolean givesUp(Step step, String datacenter) {
+        return deletesBrokers(step, datacenter) || step.equals(new TwoClusterStep.LeaveSource(datacenter));
+    }
+
+    /** Returns whether the run no longer follows the source, because its brokers may be stopping or the move has left it. */
+    static boolean hasLeft(String source, Position position, RunNotes notes) {
+        return ClusterTeardownCheck.hasProof(source, notes)
+                || position.completedSteps(TwoClusterStep.LeaveSource.class)
+                        .findAny()
+                        .isPresent();
+    }
+
     static boolean stopsMirror(Step step) {
         return step instanceof RetireNodes retire && retire.software().equals(MirrorSettings.SOFTWARE);
     }

@@ -56,7 +56,7 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
     private static List<String> measureCluster(
             MeasureOffsets step, String cluster, TopicAndGroupAdmin admin, StepContext context) {
         OffsetReader reader = admin.withAdmin(OffsetReader::new);
-        OffsetSnapshot snapshot = ExistingTarget.isAt(context.cluster(), cluster)
+        OffsetSnapshot snapshot = admin.isPart() || ExistingTarget.isAt(context.cluster(), cluster)
                 ? reader.read(
                         admin.listTopics().stream().map(TopicDefinition::name).toList(),
                         admin.listConsumerGroups().stream()

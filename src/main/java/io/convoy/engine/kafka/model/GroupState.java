@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.model;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -17,6 +18,18 @@ public record GroupState(String name, int members, Set<PartitionId> assigned, Ma
     public GroupState {
         assigned = Set.copyOf(assigned);
         committed = java.util.Collections.unmodifiableMap(new TreeMap<>(committed));
+    }
+
+    public GroupState selectTopics(Predicate<String> isSelected) {
+        Map<PartitionId, Long> offsets = new TreeMap<>(committed);
+        offsets.keySet().removeIf(partition -> !isSelected.test(partition.topic()));
+        return new GroupState(
+                name,
+                members,
+                assigned.stream()
+                        .filter(partition -> isSelected.test(partition.topic()))
+                        .collect(Collectors.toSet()),
+                offsets);
     }
 
     public long sumCommittedOffsets() {

@@ -14,18 +14,23 @@ public final class InternalTopics {
      */
     private static final String CRUISE_CONTROL_PATTERN = "strimzi\\.cruisecontrol\\..*";
 
+    /** Matches the topics to which Confluent's and Redpanda's brokers write by themselves. */
+    private static final String VENDOR_PATTERN =
+            "_confluent-(metrics|telemetry-metrics|tier-state|link-metadata)|_confluent_balancer_.*|_redpanda[._].*";
+
     /**
      * The regular expression for the names of internal topics, which Convoy also gives to MirrorMaker as the topics to
      * exclude. MirrorMaker cannot copy most of these topics under their original names anyway.
      */
-    public static final String PATTERN = "__.*|\\..*|" + MIRROR_PATTERN + "|" + CRUISE_CONTROL_PATTERN;
+    public static final String PATTERN =
+            "__.*|\\..*|" + MIRROR_PATTERN + "|" + CRUISE_CONTROL_PATTERN + "|" + VENDOR_PATTERN;
 
     private static final Predicate<String> INTERNAL = Pattern.compile(PATTERN).asMatchPredicate();
 
     /** Matches the internal topics that are certain not to belong to an application. */
     private static final Predicate<String> KNOWN_SYSTEM_TOPIC = Pattern.compile(
-                    "__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata|strimzi.*)|.*\\.internal|"
-                            + CRUISE_CONTROL_PATTERN)
+                    "__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata|strimzi.*|amazon_msk_canary.*)|.*\\.internal|"
+                            + CRUISE_CONTROL_PATTERN + "|" + VENDOR_PATTERN)
             .asMatchPredicate();
 
     private InternalTopics() {}

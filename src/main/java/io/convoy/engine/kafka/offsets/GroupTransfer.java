@@ -46,8 +46,8 @@ final class GroupTransfer {
         this.context = context;
         this.source = connections.getTopicAdminForSide(context, route.source());
         this.destination = connections.getTopicAdminForSide(context, route.destination());
-        this.from = (isForward ? source : destination).withAdmin(GroupOffsetAdmin::new);
-        this.to = (isForward ? destination : source).withAdmin(GroupOffsetAdmin::new);
+        this.from = (isForward ? source : destination).groupOffsetAdmin();
+        this.to = (isForward ? destination : source).groupOffsetAdmin();
         this.fromName = isForward ? route.source() : route.destination();
         this.toName = isForward ? route.destination() : route.source();
     }

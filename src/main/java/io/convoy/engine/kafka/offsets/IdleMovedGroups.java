@@ -65,7 +65,7 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
                 unchanged.put(name, group.offsets());
             }
         });
-        destination.withAdmin(GroupOffsetAdmin::new).commit(unchanged).forEach(this::logRefusal);
+        destination.groupOffsetAdmin().commit(unchanged).forEach(this::logRefusal);
         GivenOffsets.listIn(context.notes()).stream()
                 .filter(given -> !idle.containsKey(given.group()))
                 .forEach(given -> given.removeFrom(context.notes()));
@@ -85,7 +85,7 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
             return;
         }
         Map<PartitionId, LogSpan> logs = destination.readLogSpans();
-        GroupOffsetAdmin admin = destination.withAdmin(GroupOffsetAdmin::new);
+        GroupOffsetAdmin admin = destination.groupOffsetAdmin();
         Map<String, Map<PartitionId, OffsetAndMetadata>> expired = new TreeMap<>();
         admin.read(given.keySet(), this::logRefusal)
                 .forEach((name, group) -> expired.put(
@@ -103,9 +103,7 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
                 .filter(this::isMoved)
                 .collect(Collectors.toCollection(TreeSet::new));
         Map<String, GroupOffsetAdmin.Group> idle = new TreeMap<>(
-                moved.isEmpty()
-                        ? Map.of()
-                        : destination.withAdmin(GroupOffsetAdmin::new).read(moved, this::logRefusal));
+                moved.isEmpty() ? Map.of() : destination.groupOffsetAdmin().read(moved, this::logRefusal));
         idle.values().removeIf(GroupOffsetAdmin.Group::isActive);
         return idle;
     }

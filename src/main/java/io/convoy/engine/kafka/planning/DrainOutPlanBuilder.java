@@ -105,10 +105,12 @@ public final class DrainOutPlanBuilder {
                 drainStep(),
                 measurements.measureAfter("drain"),
                 commonSteps.pointOfNoReturnStep(
-                        "From here on the brokers of " + source
-                                + (commonSteps.findKeepOldData().isPresent()
-                                        ? " are stopped. They keep their data."
-                                        : " are stopped and their data is deleted."),
+                        migration.keepsSource()
+                                ? "From here on the consumers leave " + source + ", which keeps its data."
+                                : "From here on the brokers of " + source
+                                        + (commonSteps.findKeepOldData().isPresent()
+                                                ? " are stopped. They keep their data."
+                                                : " are stopped and their data is deleted."),
                         "The groups have read their topics to the end, but reading them again needs " + source + ".")));
         steps.addAll(services.stopDrainedConnect());
         steps.addAll(services.moveRegistries("retirement"));

@@ -52,12 +52,13 @@ final class ExistingTargetFindings {
     /** Asks the destination, if the plan has an existing one. It also blocks the move of a cluster that is itself a tenant. */
     static List<Finding> observe(ChangePlan plan, TwoClusterMigration migration, KafkaConnections connections) {
         Cluster cluster = migration.nodes().cluster();
-        if (ExistingTarget.isTenant(cluster)) {
+        if (ExistingTarget.isTenant(cluster) && migration.part().isEmpty()) {
             return List.of(new Finding(
                     Severity.BLOCKER,
                     "other tenants",
                     "This cluster has moved into an existing one. Another move would take every tenant's topics, and delete the brokers.",
-                    "Remove the label " + ExistingTarget.TENANT_LABEL + " only if the whole cluster is to move."));
+                    "Select its own topics in target.topics. Remove the label " + ExistingTarget.TENANT_LABEL
+                            + " only if the whole cluster is to move."));
         }
         if (!migration.isIntoExisting() || migration.sourceState().isEmpty()) {
             return List.of();

@@ -1,11 +1,11 @@
 package io.convoy.engine.kafka.planning;
 
 import io.convoy.engine.kafka.acls.LoginRights;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.connection.Quorum;
 import io.convoy.engine.kafka.managed.ManagedService;
 import io.convoy.engine.kafka.managed.ServiceIndicators;
 import io.convoy.engine.kafka.model.KafkaView;
-import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.NonConsumerGroup;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
@@ -52,9 +52,9 @@ record KafkaPlanningSnapshot(
         this(migration, quorum, listeners, List.of(), Optional.empty());
     }
 
-    KafkaPlanningSnapshot withExistingBrokers(Optional<LiveBrokers> brokers) {
+    KafkaPlanningSnapshot withDestinationState(Optional<TwoClusterMigration.DestinationState> state) {
         return new KafkaPlanningSnapshot(
-                migration.withExistingBrokers(brokers), quorum, listeners, nonConsumerGroups, rights);
+                migration.withDestinationState(state), quorum, listeners, nonConsumerGroups, rights);
     }
 
     Cluster cluster() {
@@ -74,7 +74,20 @@ record KafkaPlanningSnapshot(
                         capacity(),
                         listStatefulTopics(),
                         ManagedService.detect(new ServiceIndicators(cluster().labels(), view(), listeners))),
-                migration.isIntoExisting());
+                findNeedForSecondCluster());
+    }
+
+    private Optional<String> findNeedForSecondCluster() {
+        if (migration.isIntoExisting()) {
+            return Optional.of("the target is an existing cluster");
+        }
+        return migration
+                .part()
+                .map(part -> "only a part of the cluster moves")
+                .or(() -> migration.refusedCalls().stream()
+                        .filter(OptionalCall::isNeededToJoin)
+                        .findFirst()
+                        .map(call -> "the cluster refuses " + call.request() + " to Convoy's login"));
     }
 
     /**
@@ -88,8 +101,9 @@ record KafkaPlanningSnapshot(
     /** Adds findings about the permissions that the plan's strategy needs and that Convoy's login lacks. */
     ChangePlan addMissingPermissionFindings(ChangePlan plan) {
         boolean isShared = plan.strategy().equals(SharedClusterPlanBuilder.STRATEGY);
-        return plan.withFindings(rights.map(loginRights ->
-                        isShared ? loginRights.checkSharedCluster(cluster()) : loginRights.checkTwoClusters())
+        return plan.withFindings(rights.map(loginRights -> isShared
+                        ? loginRights.checkSharedCluster(cluster())
+                        : loginRights.checkTwoClusters(migration.keepsSource()))
                 .orElse(List.of()));
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.planning;
 
 import io.convoy.common.base.DurationText;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.measurements.MeasurementSteps;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.GroupState;
@@ -46,6 +47,7 @@ public final class MirrorMakerPlanBuilder {
     private static final long MAX_LAG_RECORDS = 1_000;
 
     private static final String TIMESTAMP_TYPE = "message.timestamp.type";
+    private static final Duration UNKNOWN_SIZE_TIMEOUT = Duration.ofDays(14);
     private static final Duration TRANSLATION_INTERVAL = Duration.ofSeconds(1);
 
     private final TwoClusterMigration migration;
@@ -83,7 +85,8 @@ public final class MirrorMakerPlanBuilder {
         return target + (migration.isIntoExisting() ? " is an existing" : " becomes a separate")
                 + " cluster, to which MirrorMaker copies the topics of " + source
                 + (mirror.prefix().isEmpty() ? "" : " as " + mirror.prefix() + "…")
-                + ". Consumers move first, each group to its next record, then producers, and the source is deleted when"
+                + ". Consumers move first, each group to its next record, then producers, and "
+                + (migration.keepsSource() ? "the move ends" : "the source is deleted") + " when"
                 + " its last record is copied. Transactions do not arrive as a whole.";
     }
 
@@ -225,6 +228,10 @@ public final class MirrorMakerPlanBuilder {
                                 "Wait until nearly all records are copied",
                                 new MirrorTopics(source, target, MAX_LAG_RECORDS),
                                 workers.estimateCopyTime())
+                        .withTimeLimit(
+                                migration.refusedCalls().contains(OptionalCall.LOG_DIRS)
+                                        ? UNKNOWN_SIZE_TIMEOUT
+                                        : StepDraft.defaultLimit(workers.estimateCopyTime()))
                         .withReason("Consumers that move earlier would find fewer records than they have already read.")
                         .notUndone("This step changes nothing."),
                 StepDraft.of(
@@ -402,8 +409,11 @@ public final class MirrorMakerPlanBuilder {
                                 "Stop MirrorMaker",
                                 mirror.stopStep(),
                                 TwoClusterSteps.DURATION_PER_NODE)
-                        .withReason("It runs until " + source
-                                + " is gone, so that it copies late records too. It logs errors meanwhile.")
+                        .withReason(
+                                migration.keepsSource()
+                                        ? "It runs until the last check, so that it copies late records too."
+                                        : "It runs until " + source
+                                                + " is gone, so that it copies late records too. It logs errors meanwhile.")
                         .notUndone("The point of no return has been passed."));
     }
 }

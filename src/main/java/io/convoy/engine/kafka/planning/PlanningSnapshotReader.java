@@ -3,16 +3,18 @@ package io.convoy.engine.kafka.planning;
 import io.convoy.engine.kafka.acls.AclReader;
 import io.convoy.engine.kafka.clients.ClientSurvey;
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.existing.DestinationReader;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.KafkaView;
-import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.model.Traffic;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.SourcePart;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,8 @@ import org.jboss.logging.Logger;
 record PlanningSnapshotReader(
         Function<Cluster, TopicAndGroupAdmin> adminProvider,
         KafkaConnections connections,
-        BiFunction<TopicAndGroupAdmin, KafkaView, Traffic> trafficReader) {
+        BiFunction<TopicAndGroupAdmin, KafkaView, Traffic> trafficReader,
+        List<OptionalCall> probedCalls) {
 
     private static final Logger LOG = Logger.getLogger(PlanningSnapshotReader.class);
 
@@ -40,7 +43,8 @@ record PlanningSnapshotReader(
      */
     static PlanningSnapshotReader forSharedCluster(KafkaConnections connections) {
         // That planner reads the traffic itself.
-        return new PlanningSnapshotReader(connections::getTopicAdmin, connections, (admin, view) -> Traffic.UNKNOWN);
+        return new PlanningSnapshotReader(
+                connections::getTopicAdmin, connections, (admin, view) -> Traffic.UNKNOWN, List.of());
     }
 
     /**
@@ -52,7 +56,8 @@ record PlanningSnapshotReader(
                 cluster -> connections.getTopicAdminForSide(
                         cluster, MigrationNodes.of(cluster).source().name()),
                 connections,
-                (admin, view) -> admin.readTraffic(view, clock.instant()));
+                (admin, view) -> admin.readTraffic(view, clock.instant()),
+                List.of(OptionalCall.values()));
     }
 
     KafkaPlanningSnapshot readSnapshot(Cluster cluster) {
@@ -81,7 +86,8 @@ record PlanningSnapshotReader(
             Cluster cluster, BiFunction<MigrationNodes, TopicAndGroupAdmin, KafkaPlanningSnapshot> reader) {
         MigrationNodes nodes = MigrationNodes.of(cluster);
         try {
-            return reader.apply(nodes, adminProvider.apply(cluster)).withExistingBrokers(readExistingBrokers(nodes));
+            KafkaPlanningSnapshot snapshot = reader.apply(nodes, adminProvider.apply(cluster));
+            return snapshot.withDestinationState(readDestination(snapshot.migration()));
         } catch (UnreachableKafkaException e) {
             LOG.infof(
                     "Convoy cannot observe cluster %s and plans it from the inventory alone: %s",
@@ -91,11 +97,14 @@ record PlanningSnapshotReader(
         }
     }
 
-    private Optional<LiveBrokers> readExistingBrokers(MigrationNodes nodes) {
+    private Optional<TwoClusterMigration.DestinationState> readDestination(TwoClusterMigration migration) {
+        MigrationNodes nodes = migration.nodes();
         try {
-            return nodes.existingTarget().map(target -> connections
-                    .getTopicAdminForSide(nodes.cluster(), nodes.destination().name())
-                    .readLiveBrokers());
+            return nodes.existingTarget().map(target -> new DestinationReader(
+                            nodes,
+                            connections.getTopicAdminForSide(
+                                    nodes.cluster(), nodes.destination().name()))
+                    .readState(migration.topics()));
         } catch (UnreachableKafkaException e) {
             LOG.infof(
                     "Convoy cannot observe the target of cluster %s: %s",
@@ -113,7 +122,7 @@ record PlanningSnapshotReader(
 
     private KafkaPlanningSnapshot readFullState(MigrationNodes nodes, TopicAndGroupAdmin admin) {
         TwoClusterMigration migration =
-                TwoClusterMigration.observe(nodes, admin, view -> trafficReader.apply(admin, view));
+                TwoClusterMigration.observe(nodes, admin, view -> trafficReader.apply(admin, view), probedCalls);
         List<String> listeners =
                 List.copyOf(migration.sourceBroker().listeners().keySet());
         return new KafkaPlanningSnapshot(
@@ -121,6 +130,6 @@ record PlanningSnapshotReader(
                 admin.readQuorum(),
                 listeners,
                 admin.listNonConsumerGroups(),
-                Optional.of(admin.withAdmin(AclReader::new).readRights()));
+                Optional.of(admin.withAdmin(AclReader::new).readSourceRights(SourcePart.topicsOf(nodes.cluster()))));
     }
 }

@@ -36,12 +36,12 @@ record StrategyChoice(
         Optional<String> blockingReason) {
 
     static StrategyChoice choose(StrategyInputs inputs) {
-        return choose(inputs, false);
+        return choose(inputs, Optional.empty());
     }
 
-    static StrategyChoice choose(StrategyInputs inputs, boolean isIntoExisting) {
+    static StrategyChoice choose(StrategyInputs inputs, Optional<String> needForSecondCluster) {
         List<String> sharedDrawbacks =
-                isIntoExisting ? List.of("the target is an existing cluster") : sharedClusterDrawbacks(inputs);
+                needForSecondCluster.map(List::of).orElseGet(() -> sharedClusterDrawbacks(inputs));
         Map<String, List<String>> drawbacks = Map.of(
                 SharedClusterPlanBuilder.STRATEGY, sharedDrawbacks,
                 DrainOutPlanBuilder.STRATEGY, drainOutDrawbacks(inputs),
@@ -61,10 +61,10 @@ record StrategyChoice(
                     MirrorMakerPlanBuilder.STRATEGY, "its records have to be copied to another cluster", drawbacks);
         }
         StrategyChoice blocked = noSuitableStrategy(drawbacks);
-        return isIntoExisting
+        return needForSecondCluster.isPresent()
                 ? new StrategyChoice(
                         MirrorMakerPlanBuilder.STRATEGY,
-                        "only this one copies records into an existing cluster",
+                        "only this one copies records into another cluster",
                         drawbacks,
                         blocked.blockingReason())
                 : blocked;
@@ -184,7 +184,7 @@ record StrategyChoice(
                 drawbacks,
                 inputs.clients().orderMatters().isEmpty(),
                 "the inventory does not say whether producers must stop to keep the order of records (target.orderMatters)");
-        addIf(drawbacks, inputs.version().isBefore(2, 1), "current clients do not support " + inputs.version());
+        addIf(drawbacks, inputs.version().isBefore(2, 4), "Convoy needs Kafka 2.4 or later, not " + inputs.version());
         return drawbacks;
     }
 

@@ -18,6 +18,7 @@ import io.convoy.inventory.model.KafkaService;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import io.convoy.migration.plan.model.TopicSelection;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -55,8 +56,13 @@ final class TwoClusterFindings {
                 .ifPresent(blocker -> collector.addFinding(
                         Severity.BLOCKER, "target nodes", blocker.reason() + ".", blocker.remedy() + "."));
         collector.findings.addAll(AccessFindings.of(migration.nodes()));
-        collector.findings.addAll(ManagedServiceFindings.forTwoClusters(new ServiceIndicators(
-                migration.nodes().cluster().labels(), migration.sourceState().map(SourceState::view), List.of())));
+        if (migration.part().isEmpty()) {
+            collector.findings.addAll(ManagedServiceFindings.forTwoClusters(new ServiceIndicators(
+                    migration.nodes().cluster().labels(),
+                    migration.sourceState().map(SourceState::view),
+                    List.of())));
+        }
+        collector.findings.addAll(SourceFindings.of(migration));
         migration.sourceState().ifPresentOrElse(collector::checkSource, collector::reportUnobservedSource);
         return collector.findings;
     }
@@ -165,6 +171,28 @@ final class TwoClusterFindings {
         checkReplication(sourceState);
         checkUnmigratedTopics(sourceState.view());
         checkServices();
+        migration
+                .destinationState()
+                .flatMap(TwoClusterMigration.DestinationState::export)
+                .ifPresentOrElse(this::describeExport, this::describeCopiedAccess);
+    }
+
+    private void describeExport(TwoClusterStep.CopyAccess.Export export) {
+        addFinding(
+                Severity.WARNING,
+                "security",
+                "Convoy creates no ACLs in " + migration.destination()
+                        + switch (export) {
+                            case ACLS ->
+                                ", because its owner manages them or the login lacks ALTER on the cluster. It lists the rules, and waits until they exist.";
+                            case POLICIES ->
+                                ", because they do not apply to IAM roles. It lists the rules, but cannot verify the policies.";
+                        }
+                        + " Nothing keeps a producer from writing there too early.",
+                "Give the list of the step copy-access to the destination's owner, and have the clients' logins set up.");
+    }
+
+    private void describeCopiedAccess() {
         addFinding(
                 Severity.NOTE,
                 "security",
@@ -187,8 +215,10 @@ final class TwoClusterFindings {
                     "These topics are not moved, because their names are those of Kafka's and MirrorMaker's own: "
                             + MigrationBlocker.abbreviateList(unmigratedTopics) + ".",
                     "If an application uses one of them, have it use a topic with another name first."
-                            + " The source is deleted only after an override has named each that holds records as"
-                            + " lost.");
+                            + (migration.keepsSource()
+                                    ? ""
+                                    : " The source is deleted only after an override has named each that holds records as"
+                                            + " lost."));
         }
     }
 
@@ -266,7 +296,8 @@ final class TwoClusterFindings {
             addFinding(
                     Severity.WARNING,
                     "compacted topics",
-                    "These topics are compacted. Their data stays behind and is deleted with the source: "
+                    "These topics are compacted. Their data stays behind"
+                            + (migration.keepsSource() ? ": " : " and is deleted with the source: ")
                             + MigrationBlocker.abbreviateList(compacted) + ".",
                     "Ask their owners to write the data again in " + migration.destination()
                             + ", or use kafka-mirror-maker.");
@@ -299,8 +330,8 @@ final class TwoClusterFindings {
                     "No consumer group has committed offsets for these topics, so Convoy cannot see who reads them or"
                             + " how far: "
                             + MigrationBlocker.abbreviateList(topics) + ".",
-                    "Ask their owners. The source is deleted only after an override has named each such"
-                            + " topic as lost.");
+                    "Ask their owners. " + (migration.keepsSource() ? "The move ends" : "The source is deleted")
+                            + " only after an override has named each such" + " topic as lost.");
         }
     }
 

@@ -35,7 +35,16 @@ record TwoClusterPlanner(
     @Override
     public ChangePlan draftPlan(String fleet, KafkaPlanningSnapshot snapshot) {
         List<Application> applications = catalog.listFor(snapshot.cluster().name());
-        return planBuilder.build(fleet, snapshot.migration(), applications).withFacts(toFacts(applications));
+        TwoClusterMigration migration = snapshot.migration();
+        return planBuilder
+                .build(fleet, migration, applications)
+                .withFacts(toFacts(applications))
+                .withFindings(migration
+                        .part()
+                        .filter(part -> migration.sourceState().isPresent())
+                        .map(part ->
+                                new PartFindings(migration, part).observe(snapshotReader.connections(), applications))
+                        .orElse(List.of()));
     }
 
     /**

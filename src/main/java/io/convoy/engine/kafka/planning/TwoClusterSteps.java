@@ -20,6 +20,7 @@ import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.Webhook;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepDraft;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.AwaitQuiet;
 import io.convoy.migration.plan.model.TwoClusterStep.AwaitWrites;
 import io.convoy.migration.plan.model.TwoClusterStep.CheckExistingCluster;
@@ -57,10 +58,17 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                 fleet,
                 migration.nodes().cluster().name(),
                 strategy,
-                summary,
+                migration
+                                .part()
+                                .map(part -> "Every step concerns only the topics "
+                                        + part.topics().describe() + " and their clients. ")
+                                .orElse("")
+                        + summary,
                 findings,
                 KafkaFacts.of(migration),
-                StepDraft.assignIds(steps));
+                StepDraft.assignIds(steps.stream()
+                        .map(draft -> draft.mapActions(this::limitToPart))
+                        .toList()));
         return KafkaFlows.addToTwoClusters(
                         plan,
                         migration.nodes(),
@@ -68,6 +76,14 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                         migration.existingBrokers())
                 .withOverview(KafkaOverview.of(
                         migration.nodes(), migration.sourceState().map(SourceState::view)));
+    }
+
+    /** The clients that stay must not follow a gate's request to "all consumers". */
+    private Step limitToPart(Step step) {
+        return step instanceof Gate gate && migration.part().isPresent()
+                ? new Gate("Only for the clients of the topics "
+                        + migration.part().get().topics().describe() + ": " + gate.question())
+                : step;
     }
 
     private String source() {
@@ -90,7 +106,14 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                                 "topics",
                                 "check-" + target(),
                                 "Check the existing cluster in " + target(),
-                                new CheckExistingCluster(target(), clusterId, (MakeTopics) createTopics.apply()),
+                                new CheckExistingCluster(
+                                        target(),
+                                        clusterId,
+                                        (MakeTopics) createTopics.apply(),
+                                        migration
+                                                .destinationState()
+                                                .map(TwoClusterMigration.DestinationState::emptyTopics)
+                                                .filter(ids -> !ids.isEmpty())),
                                 CHECK_DURATION)
                         .withReason(
                                 "Its other tenants, its policy and Convoy's rights may have changed since the plan was made.")
@@ -179,12 +202,14 @@ record TwoClusterSteps(TwoClusterMigration migration) {
     }
 
     StepDraft copyAccessStep() {
-        return StepDraft.of(
+        Optional<CopyAccess.Export> export =
+                migration.destinationState().flatMap(TwoClusterMigration.DestinationState::export);
+        StepDraft draft = StepDraft.of(
                         "topics",
                         "copy-access",
                         (migration.isIntoExisting() ? "Copy ACLs from " : "Copy ACLs and quotas from ") + source()
                                 + " to " + target(),
-                        new CopyAccess(source(), target()),
+                        new CopyAccess(source(), target(), export),
                         CHECK_DURATION)
                 .withTimeLimit(OPERATOR_TIMEOUT)
                 .withReason("Clients would be refused in " + target() + ", or could do there what they may not do here."
@@ -193,6 +218,10 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                         migration.isIntoExisting()
                                 ? "They are deleted with the topics."
                                 : "They belong to " + target() + " and go with its brokers.");
+        return export.isEmpty()
+                ? draft
+                : draft.withTitle("Have the owner of " + target() + " grant the clients their rights")
+                        .notUndone("The owner revokes them.");
     }
 
     StepDraft switchProducersStep() {
@@ -231,8 +260,8 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                         new AwaitQuiet(source(), quietTime()),
                         quietTime().plus(CHECK_DURATION))
                 .withTimeLimit(quietTime().plusDays(1))
-                .withReason("A forgotten producer would write records that no consumer reads, and fail when"
-                        + " the source stops.")
+                .withReason("A forgotten producer would write records that no consumer reads"
+                        + (migration.keepsSource() ? "." : ", and fail when the source stops."))
                 .notUndone("This step changes nothing.");
     }
 
@@ -269,7 +298,8 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                         new LeaveGroups(source()),
                         OPERATOR_DURATION)
                 .withTimeLimit(OPERATOR_TIMEOUT)
-                .withReason("A consumer that still polls " + source() + " would fail when it stops.")
+                .withReason("A consumer that still polls " + source()
+                        + (migration.keepsSource() ? " would get no more records." : " would fail when it stops."))
                 .notUndone("This step changes nothing.");
     }
 
@@ -278,6 +308,23 @@ record TwoClusterSteps(TwoClusterMigration migration) {
     }
 
     StepDraft retireSourceStep() {
+        return migration.keepsSource() ? leaveSourceStep() : stopBrokersStep();
+    }
+
+    private StepDraft leaveSourceStep() {
+        return StepDraft.of(
+                        "retirement",
+                        "finish-" + source(),
+                        "Check the moved topics in " + source() + " a last time",
+                        new TwoClusterStep.LeaveSource(source()),
+                        DURATION_PER_NODE)
+                .withTimeLimit(quietTime().plusDays(1))
+                .withReason(
+                        "Records that are neither copied nor read would stay behind. No broker stops, and nothing is deleted.")
+                .notUndone("The point of no return has been passed.");
+    }
+
+    private StepDraft stopBrokersStep() {
         return StepDraft.of(
                         "retirement",
                         "retire-" + source(),

@@ -137,6 +137,10 @@ public final class KafkaFacts {
                         "topicSettings",
                         existing.topicSettings()))
                 .forEach((key, value) -> facts.add(new Fact("target." + key, value.toString(), Weight.BINDING))));
+        migration.part().ifPresent(part -> {
+            facts.add(new Fact("target.topics", part.topics().describe(), Weight.BINDING));
+            facts.add(new Fact("target.groups", part.groups().describe(), Weight.BINDING));
+        });
         migration
                 .mirrorWorkers()
                 .ifPresent(workers -> facts.add(new Fact("target.mirrorWorkers", workers.toString(), Weight.BINDING)));

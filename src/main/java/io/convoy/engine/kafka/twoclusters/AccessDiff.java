@@ -4,6 +4,7 @@ import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.connection.AccessAdmin;
 import io.convoy.engine.kafka.connection.AccessRules;
 import io.convoy.engine.kafka.connection.MirrorQuotas;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.twoclusters.AccessEntry.Acl;
 import io.convoy.engine.kafka.twoclusters.AccessEntry.Quota;
@@ -55,6 +56,10 @@ public final class AccessDiff {
     private final Map<String, AccessEntry> onlyInDestination;
 
     private final boolean needsAuthorizer;
+    private final Optional<ExportedAcls> exported;
+
+    /** What cannot be compared, and so needs the operator's word. */
+    private final List<StepObjection> unverifiable;
 
     /** Whether the destination is an existing cluster, whose other entries belong to other tenants. */
     private final boolean isTenant;
@@ -63,7 +68,10 @@ public final class AccessDiff {
         this.source = source;
         this.sourceEntries = AccessEntry.listIn(source);
         this.isTenant = ExistingTarget.of(context.cluster()).isPresent();
-        this.acls = new DestinationAcls(source.allAcls(), destination.allAcls(), isTenant, context.notes());
+        this.exported = ExportedAcls.update(source.allAcls(), context);
+        boolean usesPolicies = exported.filter(ExportedAcls::isUnverifiable).isPresent();
+        this.acls = new DestinationAcls(
+                source.allAcls(), usesPolicies ? Set.of() : destination.allAcls(), isTenant, context.notes());
         this.destinationEntries = AccessEntry.listIn(
                 new AccessRules(Optional.of(acls.list()), destination.quotas(), destination.users()));
         this.onlyInDestination = new HashMap<>(destinationEntries);
@@ -71,7 +79,8 @@ public final class AccessDiff {
         this.ledger = AccessLedger.find(context.notes());
 
         if (isTenant) {
-            Set<String> owned = OwnedAcls.load(context.notes()).names();
+            Set<String> owned = exported.map(ExportedAcls::names)
+                    .orElseGet(() -> OwnedAcls.load(context.notes()).names());
             destinationEntries.keySet().removeIf(name -> !sourceEntries.containsKey(name) && !owned.contains(name));
         }
         this.destinationName =
@@ -79,7 +88,17 @@ public final class AccessDiff {
         Predicate<String> isExcused =
                 name -> ledger.filter(note -> note.confirmed().contains(name)).isPresent()
                         || StepObjections.isWaived(context, name);
-        boolean hasAuthorizer = destination.acls().isPresent();
+        this.unverifiable = Stream.concat(
+                        source.refused().stream()
+                                .map(call -> StepObjection.waivable(
+                                        "rights",
+                                        call.request(),
+                                        call.describeRefusal("The source") + " Set up in " + destinationName
+                                                + " what the clients need")),
+                        exported.stream().flatMap(rules -> rules.listUnverifiableRevocations(sourceEntries.keySet())))
+                .filter(objection -> !isExcused.test(objection.name()))
+                .toList();
+        boolean hasAuthorizer = usesPolicies || destination.acls().isPresent();
         this.needsAuthorizer = !hasAuthorizer && !source.allAcls().isEmpty() && !isExcused.test(authorizerName());
         sourceEntries.forEach((name, entry) -> {
             if (!entry.equals(destinationEntries.get(name))
@@ -107,6 +126,17 @@ public final class AccessDiff {
         return diff;
     }
 
+    /** Describes the rules that were listed for the destination's owner; empty if Convoy creates them. */
+    Optional<String> describeExport() {
+        return exported.map(
+                rules -> rules.describeResult(destinationName, source.allAcls().size()));
+    }
+
+    /** Returns whether entries that Convoy has created are not listed, as happens until every broker has learnt of them. */
+    boolean lacksOwnCopies() {
+        return missing.stream().anyMatch(this::isCopied);
+    }
+
     /** Returns the rules that the destination must have. */
     AccessRules required() {
         return source;
@@ -116,7 +146,9 @@ public final class AccessDiff {
     private boolean isReportedBySource(AccessEntry entry) {
         return entry instanceof Acl
                 ? source.acls().isPresent()
-                : !source.unsupported().contains(entry instanceof Quota ? AccessRules.QUOTAS : AccessRules.USERS);
+                : !source.unsupported().contains(entry instanceof Quota ? AccessRules.QUOTAS : AccessRules.USERS)
+                        && !source.refused()
+                                .contains(entry instanceof Quota ? OptionalCall.QUOTAS : OptionalCall.USERS);
     }
 
     private boolean isCopied(AccessEntry entry) {
@@ -169,7 +201,7 @@ public final class AccessDiff {
      * @param hasClients tells whether clients may be using the destination; it is called only if there is a difference
      */
     public Optional<String> applyTo(AccessAdmin destination, BooleanSupplier hasClients, RunNotes notes) {
-        if (ledger.isEmpty()) {
+        if (ledger.isEmpty() || exported.isPresent()) {
             return Optional.empty();
         }
         boolean isInUse = !(missing.isEmpty() && surplus.isEmpty()) && hasClients.getAsBoolean();
@@ -227,7 +259,7 @@ public final class AccessDiff {
 
     /** Lists every difference with its remedy. */
     public List<StepObjection> listObjections() {
-        List<StepObjection> objections = new ArrayList<>();
+        List<StepObjection> objections = new ArrayList<>(unverifiable);
         if (needsAuthorizer) {
             objections.add(new StepObjection(
                     StepObjection.Kind.WAIVABLE,
@@ -264,6 +296,9 @@ public final class AccessDiff {
         if (entry instanceof User) {
             return "Kafka does not reveal its password. Create this SCRAM user in " + destinationName;
         }
+        if (exported.isPresent()) {
+            return exported.get().describeTask(destinationName);
+        }
         return (entry instanceof Quota quota
                         ? "The source has the value "
                                 + BigDecimal.valueOf(quota.value())
@@ -294,6 +329,7 @@ public final class AccessDiff {
             blindSpots.add(
                     "Quotas and other tenants' entries were left out, and ACLs were limited to the moved names.");
         }
+        source.refused().forEach(call -> blindSpots.add(call.describeRefusal("The source")));
         source.unsupported().forEach(kind -> blindSpots.add("The source's version does not report its " + kind + "."));
         return new Measurement(
                 "Differences in access at the last comparison",

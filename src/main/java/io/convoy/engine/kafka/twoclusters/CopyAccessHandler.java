@@ -5,8 +5,11 @@ import io.convoy.engine.kafka.connection.AccessRules;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.CopyAccess;
@@ -39,14 +42,14 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
     public Outcome advance(CopyAccess step, StepContext context) {
         AccessRules sourceRules = connections
                 .getTopicAdminForSide(context, step.source())
-                .accessAdmin()
-                .readRules()
+                .readAccessRules()
                 .withMirroredTopicAcls(MirrorMakerReconciler.mirrorSettingsOf(context.cluster())
                         .prefix());
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, step.destination());
         if (AccessLedger.find(context.notes()).isEmpty()) {
             AccessLedger.EMPTY.save(context.notes());
         }
+        step.export().ifPresent(kind -> ExportedAcls.begin(kind, context.notes()));
         AccessDiff diff = AccessDiff.of(sourceRules, destination.readAccessRules(), context);
         Optional<String> changes = diff.applyTo(destination.accessAdmin(), () -> false, context.notes());
         if (changes.isPresent()) {
@@ -59,6 +62,9 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
                 ? ""
                 : ". Writing is withheld from " + Plurals.format(withheldCount, "ACL")
                         + " until the producers are asked to move";
+        if (manualActions.isEmpty() && step.export().isPresent()) {
+            return Outcome.done(diff.describeExport().orElseThrow());
+        }
         if (manualActions.isEmpty() && ExistingTarget.isAt(context.cluster(), step.destination())) {
             return Outcome.done(step.destination() + " has "
                     + Plurals.format(diff.required().allAcls().size(), "ACL")
@@ -66,15 +72,25 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
                     + sourceRules.allAcls().size() + ". Quotas were not copied" + withheld);
         }
         if (manualActions.isEmpty()) {
-            return Outcome.done(step.destination() + " has everything of " + step.source() + ": "
+            return Outcome.done(step.destination() + " has everything of " + step.source()
+                    + (sourceRules.refused().isEmpty() ? ": " : " that Convoy may list: ")
                     + Plurals.format(sourceRules.allAcls().size(), "ACL") + ", "
                     + Plurals.format(sourceRules.quotas().size(), "quota") + " and "
                     + Plurals.format(sourceRules.users().size(), "SCRAM user") + withheld);
         }
+        diff.describeExport().ifPresent(result -> manualActions.add(0, result));
         if (context.confirmation().isEmpty()) {
-            return Outcome.waiting(
-                    String.join(". ", manualActions) + ", or confirm this step if this may stay so",
-                    OPERATOR_POLL_INTERVAL);
+            String tasks = String.join(". ", manualActions) + ", or confirm this step if this may stay so";
+            return diff.lacksOwnCopies()
+                    ? Outcome.waiting(tasks, OPERATOR_POLL_INTERVAL)
+                    : new Outcome.NeedsOperator(
+                            RunCode.ANSWER_AWAITED,
+                            Progress.unmeasured(tasks),
+                            OperatorRequest.ofConfirmation(
+                                    "Grant the rights to the clients",
+                                    "Do the clients have their rights in " + step.destination() + "?",
+                                    List.of()),
+                            OPERATOR_POLL_INTERVAL);
         }
         new AccessLedger(
                         AccessLedger.find(context.notes()).orElseThrow().copied(),

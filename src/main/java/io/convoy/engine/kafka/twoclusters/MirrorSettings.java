@@ -4,6 +4,8 @@ import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.NameFilter;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedNode;
@@ -110,6 +112,17 @@ public record MirrorSettings(TwoClusterMigration migration) {
 
     String topicFilterKey() {
         return migration.nodes().mirrorAlias() + "->" + migration.destination() + ".topics";
+    }
+
+    private static String toRegex(NameFilter topics) {
+        String included = toAlternatives(topics.listIncluded());
+        return topics.exclude().isEmpty()
+                ? included
+                : "(?!(" + toAlternatives(topics.exclude()) + ")$)(" + included + ")";
+    }
+
+    private static String toAlternatives(List<String> patterns) {
+        return String.join("|", patterns).replace(".", "[.]").replace("*", ".*");
     }
 
     static String toTopicFilter(List<String> topics) {
@@ -222,11 +235,13 @@ public record MirrorSettings(TwoClusterMigration migration) {
     }
 
     /**
-     * Configures MirrorMaker to copy all user topics; its default exclusions would skip topics such as {@code
+     * Configures MirrorMaker to copy all selected user topics; its default exclusions would skip topics such as {@code
      * orders.replica}. It follows no group, because Convoy sets their offsets itself.
      */
-    private static void putTopicAndGroupFilters(Map<String, String> properties, String flowPrefix) {
-        properties.put(flowPrefix + "topics", ".*");
+    private void putTopicAndGroupFilters(Map<String, String> properties, String flowPrefix) {
+        properties.put(
+                flowPrefix + "topics",
+                toRegex(SourcePart.topicsOf(migration.nodes().cluster())));
         properties.put(flowPrefix + "topics.exclude", InternalTopics.PATTERN);
         properties.put(flowPrefix + "config.properties.exclude", UNSYNCED_SETTINGS);
         properties.put(flowPrefix + "groups.exclude", ".*");

@@ -14,6 +14,8 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,6 +108,8 @@ final class MirrorThrottleTask implements BackgroundTask, RunWatcher {
         return position.startedSteps(ProvisionNodes.class)
                         .anyMatch(step -> step.software().equals(MirrorSettings.SOFTWARE))
                 && (position.direction() == RunState.Direction.BACK
-                        || position.startedSteps(RetireNodes.class).findAny().isEmpty());
+                        || position.startedSteps(Step.class)
+                                .noneMatch(step ->
+                                        step instanceof RetireNodes || step instanceof TwoClusterStep.LeaveSource));
     }
 }

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.DeletionProof;
+import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
@@ -163,12 +164,13 @@ final class SettingAlignment {
         return context.notes().find(key).map(TopicNames::names);
     }
 
-    /** Topics that exist before the first comparison may be in use. */
+    /** Topics that exist before the first comparison may be in use, unless the run has just adopted them. */
     private Set<String> assumeConfigured(List<TopicDefinition> actual) {
+        Set<String> adopted = OwnedTopics.load(context.notes()).borrowed();
         Set<String> unfinished = findNames(UNFINISHED_KEY).orElse(Set.of());
         return actual.stream()
                 .map(TopicDefinition::name)
-                .filter(name -> !unfinished.contains(name))
+                .filter(name -> !unfinished.contains(name) && !adopted.contains(name))
                 .collect(Collectors.toSet());
     }
 

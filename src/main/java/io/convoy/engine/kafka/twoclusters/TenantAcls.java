@@ -8,6 +8,7 @@ import static io.convoy.engine.kafka.connection.Acls.isWildcard;
 import io.convoy.engine.kafka.connection.AccessRules;
 import io.convoy.engine.kafka.connection.Acls;
 import io.convoy.engine.kafka.connection.ClientIdentities;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -75,7 +76,9 @@ public final class TenantAcls {
                         ? Set.of()
                         : source.users().stream()
                                 .map(user -> target.mapPrincipal("User:" + user).replaceFirst("^\\w+:", ""))
-                                .collect(Collectors.toSet()));
+                                .collect(Collectors.toSet()),
+                List.of(),
+                source.refused().stream().filter(OptionalCall.ACLS::equals).toList());
     }
 
     private void addNames(ResourceType type, Collection<String> names) {

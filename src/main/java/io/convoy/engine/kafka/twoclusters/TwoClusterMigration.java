@@ -1,6 +1,8 @@
 package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.common.base.ByteSize;
+import io.convoy.engine.kafka.connection.CallProbe;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.BrokerConfiguration;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
@@ -11,9 +13,12 @@ import io.convoy.engine.kafka.model.ServiceGroup;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.model.Traffic;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.plan.model.PlannedBroker;
 import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -24,13 +29,13 @@ import java.util.function.Function;
  * @param nodes the old and the new datacenter and their nodes, from the inventory
  * @param sourceState the state of the running source; empty if it could not be read
  * @param accessFailure the reason why it could not be read, if an operator has to fix it
- * @param existingBrokers the brokers of an existing destination; empty if there is none, or it could not be read
+ * @param destinationState the state of an existing destination; empty if there is none, or it could not be read
  */
 public record TwoClusterMigration(
         MigrationNodes nodes,
         Optional<SourceState> sourceState,
         Optional<String> accessFailure,
-        Optional<LiveBrokers> existingBrokers) {
+        Optional<DestinationState> destinationState) {
 
     public TwoClusterMigration(
             MigrationNodes nodes, Optional<SourceState> sourceState, Optional<String> accessFailure) {
@@ -40,6 +45,15 @@ public record TwoClusterMigration(
     public TwoClusterMigration(MigrationNodes nodes, Optional<SourceState> sourceState) {
         this(nodes, sourceState, Optional.empty());
     }
+
+    /**
+     * A snapshot of an existing destination.
+     *
+     * @param emptyTopics the ids, by name, of the unused topics that the move can fill
+     * @param export present if the cluster's owner must grant the clients their rights
+     */
+    public record DestinationState(
+            LiveBrokers brokers, Map<String, String> emptyTopics, Optional<TwoClusterStep.CopyAccess.Export> export) {}
 
     /**
      * A snapshot of the source cluster.
@@ -54,11 +68,13 @@ public record TwoClusterMigration(
             ConsumptionSnapshot consumption,
             BrokerConfiguration brokerConfiguration,
             List<ServiceGroup> serviceGroups,
-            ByteSize writeRate) {
+            ByteSize writeRate,
+            List<OptionalCall> refusedCalls) {
 
         public SourceState {
             topics = List.copyOf(topics);
             serviceGroups = List.copyOf(serviceGroups);
+            refusedCalls = List.copyOf(refusedCalls);
         }
 
         public SourceState(
@@ -67,7 +83,7 @@ public record TwoClusterMigration(
                 ConsumptionSnapshot consumption,
                 BrokerConfiguration brokerConfiguration,
                 List<ServiceGroup> serviceGroups) {
-            this(view, topics, consumption, brokerConfiguration, serviceGroups, new ByteSize(0));
+            this(view, topics, consumption, brokerConfiguration, serviceGroups, new ByteSize(0), List.of());
         }
 
         /** Creates a snapshot of a cluster without services. */
@@ -86,23 +102,34 @@ public record TwoClusterMigration(
     }
 
     public static TwoClusterMigration observe(MigrationNodes nodes, TopicAndGroupAdmin sourceAdmin) {
-        return observe(nodes, sourceAdmin, view -> Traffic.UNKNOWN);
+        return observe(nodes, sourceAdmin, view -> Traffic.UNKNOWN, List.of());
     }
 
     public static TwoClusterMigration observe(
-            MigrationNodes nodes, TopicAndGroupAdmin sourceAdmin, Function<KafkaView, Traffic> trafficReader) {
+            MigrationNodes nodes,
+            TopicAndGroupAdmin sourceAdmin,
+            Function<KafkaView, Traffic> trafficReader,
+            List<OptionalCall> probedCalls) {
         KafkaView view = sourceAdmin.readState();
         BrokerConfiguration brokerConfiguration = BrokerConfiguration.ofFirstBroker(sourceAdmin.readBrokerConfigs(
                 view.brokers().stream().map(KafkaView.LiveBroker::id).toList()));
+        List<TopicDefinition> topics = sourceAdmin.listTopics();
         return new TwoClusterMigration(
                 nodes,
                 Optional.of(new SourceState(
                         view,
-                        sourceAdmin.listTopics(),
+                        topics,
                         sourceAdmin.readConsumption(),
                         brokerConfiguration,
                         sourceAdmin.listServiceGroups(),
-                        trafficReader.apply(view).sumUserWriteRates())));
+                        trafficReader.apply(view).sumUserWriteRates(),
+                        sourceAdmin
+                                .withAdmin(CallProbe::new)
+                                .listRefused(
+                                        probedCalls,
+                                        topics.stream()
+                                                .map(TopicDefinition::name)
+                                                .toList()))));
     }
 
     /** Returns the configuration of an old broker. */
@@ -146,7 +173,24 @@ public record TwoClusterMigration(
         return nodes.existingTarget().isPresent();
     }
 
-    public TwoClusterMigration withExistingBrokers(Optional<LiveBrokers> brokers) {
-        return new TwoClusterMigration(nodes, sourceState, accessFailure, brokers);
+    public Optional<LiveBrokers> existingBrokers() {
+        return destinationState.map(DestinationState::brokers);
+    }
+
+    public Optional<SourcePart> part() {
+        return SourcePart.of(nodes.cluster());
+    }
+
+    public List<OptionalCall> refusedCalls() {
+        return sourceState.map(SourceState::refusedCalls).orElse(List.of());
+    }
+
+    /** Returns whether the source keeps running. Without its log directories, Convoy cannot prove that every topic has moved. */
+    public boolean keepsSource() {
+        return part().isPresent() || refusedCalls().contains(OptionalCall.LOG_DIRS);
+    }
+
+    public TwoClusterMigration withDestinationState(Optional<DestinationState> state) {
+        return new TwoClusterMigration(nodes, sourceState, accessFailure, state);
     }
 }

@@ -71,6 +71,11 @@ public final class FieldReader {
         return mapping.findValue(key);
     }
 
+    /** Returns whether the key is written without a value, which otherwise counts as absent. */
+    boolean isBlank(String key) {
+        return mapping.entries().containsKey(key) && !has(key);
+    }
+
     public boolean has(String key) {
         return findItem(key).isPresent();
     }

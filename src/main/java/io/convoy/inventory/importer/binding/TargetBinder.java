@@ -19,6 +19,7 @@ import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.MigrationTarget.Webhook;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Quoted;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.inventory.model.ValueSyntax;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,8 @@ final class TargetBinder {
             "settings",
             "keepOldData",
             "waivers",
+            "topics",
+            "groups",
             "existing",
             "workers",
             "principals",
@@ -108,6 +111,7 @@ final class TargetBinder {
             Provisioning provisioning = new ProvisioningBinder(problems).bind(target, kind);
             Map<String, String> waivers = bindWaivers(target);
             Optional<ExistingTarget> existing = new ExistingTargetBinder(problems).bind(target, isExisting, access);
+            Optional<SourcePart> part = new SourcePartBinder(problems).bind(target, kind);
             return strategy.map(strategyName -> new MigrationTarget(
                     strategyName,
                     targetDatacenters,
@@ -121,7 +125,8 @@ final class TargetBinder {
                     workers,
                     provisioning,
                     waivers,
-                    existing));
+                    existing,
+                    part));
         });
     }
 

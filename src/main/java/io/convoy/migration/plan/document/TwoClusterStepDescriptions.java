@@ -21,6 +21,7 @@ import io.convoy.migration.plan.model.TwoClusterStep.DropMirrorTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.DropTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.FoundCluster;
 import io.convoy.migration.plan.model.TwoClusterStep.LeaveGroups;
+import io.convoy.migration.plan.model.TwoClusterStep.LeaveSource;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.MirrorTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
@@ -53,7 +54,11 @@ final class TwoClusterStepDescriptions {
             new StepDescription<>(
                     CheckExistingCluster.class,
                     s -> "The existing cluster " + code(s.clusterId()) + " answers in " + code(s.datacenter())
-                            + ". It would accept every topic, and uses none of the names of the moved topics and groups.",
+                            + ". It would accept every topic, and uses none of the names of the moved topics and groups"
+                            + s.adoptedTopics()
+                                    .map(ids ->
+                                            ", except for the empty topics " + String.join(", ", ids.keySet()) + ".")
+                                    .orElse("."),
                     s -> "kafka-cluster.sh cluster-id" + bootstrapOption(s.datacenter()),
                     ClientImpact.NONE,
                     new ResidualRisk(
@@ -67,6 +72,14 @@ final class TwoClusterStepDescriptions {
                             + " the other topics and ACLs belong to other tenants",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
+            new StepDescription<>(
+                    LeaveSource.class,
+                    s -> "The moved topics have stopped growing in " + code(s.datacenter())
+                            + ", and their last records are copied or read. Its brokers, topics and groups stay.",
+                    s -> "kafka-get-offsets.sh" + bootstrapOption(s.datacenter()),
+                    ClientImpact.NONE,
+                    new ResidualRisk(
+                            "A forgotten producer that writes later. It gets no error, and its records stay behind.")),
             new StepDescription<>(
                     DropMirrorTopics.class,
                     s -> "The topics that this run has created in " + code(s.datacenter())
@@ -93,8 +106,12 @@ final class TwoClusterStepDescriptions {
                     new ResidualRisk("The settings of the brokers themselves.")),
             new StepDescription<>(
                     CopyAccess.class,
-                    s -> "The ACLs, quotas and SCRAM users of " + code(s.source()) + " are in " + code(s.destination())
-                            + " too, or a person has confirmed that those which are missing are not needed.",
+                    s -> s.export().isPresent()
+                            ? "The owner of " + code(s.destination())
+                                    + " has granted the rights that Convoy lists. Convoy creates no ACL."
+                            : "The ACLs, quotas and SCRAM users of " + code(s.source()) + " are in "
+                                    + code(s.destination())
+                                    + " too, or a person has confirmed that those which are missing are not needed.",
                     noCommand(),
                     ClientImpact.NONE,
                     new ResidualRisk("Passwords: Kafka does not reveal them, so people create the users.")),

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A plan step that has not been numbered yet.
@@ -52,6 +53,19 @@ public record StepDraft(
 
     public StepDraft notUndone(String reason) {
         return new StepDraft(phase, slug, title, apply, Undo.none(reason), why, expected, limit);
+    }
+
+    /** Changes both the step and its undo. */
+    public StepDraft mapActions(UnaryOperator<Step> change) {
+        return new StepDraft(
+                phase,
+                slug,
+                title,
+                change.apply(apply),
+                new Undo(undo.step().map(change), undo.why()),
+                why,
+                expected,
+                limit);
     }
 
     public StepDraft withTimeLimit(Duration newLimit) {

@@ -26,6 +26,8 @@ public sealed interface StepTrait {
         MOVES_APPLICATIONS,
         /** As an undo, the step takes a new Cassandra datacenter out of service. Going forwards, it finds no nodes yet. */
         CLEARS_DATACENTER,
+        /** The step ends the move from a cluster that keeps running, with all of its data. */
+        KEEPS_SOURCE,
         /** No rollback is possible after this step. */
         POINT_OF_NO_RETURN
     }

@@ -41,8 +41,16 @@ public sealed interface TwoClusterStep extends Step {
     /**
      * Checks that the existing cluster with this id answers, and repeats the planning checks: no name collides, and the
      * cluster would accept every topic.
+     *
+     * @param adoptedTopics the ids, by name, of the empty topics there that the run fills
      */
-    record CheckExistingCluster(String datacenter, String clusterId, MakeTopics topics) implements TwoClusterStep {
+    record CheckExistingCluster(
+            String datacenter, String clusterId, MakeTopics topics, Optional<Map<String, String>> adoptedTopics)
+            implements TwoClusterStep {
+        public CheckExistingCluster {
+            adoptedTopics = adoptedTopics.map(ids -> Collections.unmodifiableMap(new TreeMap<>(ids)));
+        }
+
         @Override
         public StepTraits traits() {
             return StepTraits.of(Flag.VERIFIES);
@@ -94,8 +102,23 @@ public sealed interface TwoClusterStep extends Step {
     /**
      * Copies the source's ACLs, quotas and users to the destination. An operator must confirm that any which Convoy
      * cannot copy are not needed.
+     *
+     * @param export present if Convoy creates no ACLs, but lists them for the destination's owner
      */
-    record CopyAccess(String source, String destination) implements TwoClusterStep {
+    record CopyAccess(String source, String destination, Optional<Export> export) implements TwoClusterStep {
+
+        /** What the destination's owner makes of the listed rules. */
+        public enum Export {
+            /** ACLs, which Convoy compares with the list. */
+            ACLS,
+            /** Policies outside Kafka, which Convoy cannot read. */
+            POLICIES
+        }
+
+        public CopyAccess(String source, String destination) {
+            this(source, destination, Optional.empty());
+        }
+
         @Override
         public boolean waitsForOperator() {
             return true;
@@ -162,6 +185,14 @@ public sealed interface TwoClusterStep extends Step {
         @Override
         public StepTraits traits() {
             return StepTraits.NONE;
+        }
+    }
+
+    /** Ends the move from a cluster that keeps running. It needs the same proofs as the deletion of its brokers. */
+    record LeaveSource(String datacenter) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES, Flag.KEEPS_SOURCE);
         }
     }
 

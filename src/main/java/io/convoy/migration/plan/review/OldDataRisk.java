@@ -3,6 +3,7 @@ package io.convoy.migration.plan.review;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.StepTrait;
 import jakarta.inject.Singleton;
 import java.util.List;
 
@@ -14,7 +15,8 @@ final class OldDataRisk implements PlanCheck {
 
     @Override
     public List<Finding> checkPlan(Cluster cluster, ChangePlan plan) {
-        if (TargetKeys.KEEP_OLD_DATA.isSetIn(cluster)) {
+        if (TargetKeys.KEEP_OLD_DATA.isSetIn(cluster)
+                || plan.steps().stream().anyMatch(step -> step.apply().traits().has(StepTrait.Flag.KEEPS_SOURCE))) {
             return List.of();
         }
         if (TargetKeys.KEEP_OLD_DATA.isUsed(cluster, plan.strategy())) {

@@ -12,14 +12,17 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.NameFilter;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.NodeRoute;
 import io.convoy.inventory.model.SimulatedClusters;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -149,6 +152,8 @@ public final class TargetKeys implements PlanCheck {
             TargetKey.of("mirrorWorkers", target -> target.mirrorWorkers().isPresent())
                     .used(TargetKey.Use.IF_NEW_BROKERS, MIRROR_MAKER)
                     .otherwise("No MirrorMaker runs beside new brokers.", REMOVE),
+            part("topics", SourcePart::topics),
+            part("groups", SourcePart::groups),
             existing("existing", options -> true).used(ALWAYS, DRAIN_OUT),
             existing("workers", options -> !options.workers().isEmpty()).otherwise("No MirrorMaker runs.", REMOVE),
             existing("principals", options -> !options.principals().isEmpty()).used(ALWAYS, DRAIN_OUT),
@@ -221,6 +226,14 @@ public final class TargetKeys implements PlanCheck {
     private static TargetKey existing(String name, Predicate<ExistingTarget> isSet) {
         return TargetKey.of(name, target -> target.existing().filter(isSet).isPresent())
                 .used(ALWAYS, MIRROR_MAKER);
+    }
+
+    private static TargetKey part(String name, Function<SourcePart, NameFilter> filter) {
+        return TargetKey.of(name, target -> !target.part()
+                        .map(filter)
+                        .orElse(NameFilter.ALL)
+                        .equals(NameFilter.ALL))
+                .used(ALWAYS, DRAIN_OUT, MIRROR_MAKER);
     }
 
     private static TargetKey waiver(String type) {

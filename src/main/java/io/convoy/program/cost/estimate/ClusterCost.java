@@ -8,6 +8,7 @@ import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.Node;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.program.cost.prices.Amount;
 import io.convoy.program.cost.prices.Location;
 import io.convoy.program.cost.prices.PriceList;
@@ -39,7 +40,9 @@ public record ClusterCost(
         Function<Boolean, Amount> priceOld = isRetired -> Amount.sum(cluster.datacenters().stream()
                 .filter(old -> cluster.replacedDatacenters().contains(old) == isRetired)
                 .map(old -> priceDatacenter(cluster, old, old, prices)));
-        Amount retired = priceOld.apply(true);
+        Amount retired = SourcePart.of(cluster).isPresent()
+                ? Amount.unknown("share of " + cluster.name() + " in the price of its source")
+                : priceOld.apply(true);
         Amount kept = priceOld.apply(false);
         Amount added = ExistingTarget.of(cluster).isPresent()
                 ? Amount.unknown("price of the existing target of " + cluster.name())

@@ -111,6 +111,7 @@ class ClientsInPlansTest {
                 Optional.empty(),
                 Provisioning.DEFAULT,
                 waivers,
+                Optional.empty(),
                 Optional.empty());
         Cluster cluster =
                 new CassandraCluster(orders.profile(), orders.datacenters(), orders.access(), Optional.of(target));

@@ -395,6 +395,7 @@ class OrdinaryClusterPlanTest {
                                 target.mirrorWorkers(),
                                 choices,
                                 target.waivers(),
+                                Optional.empty(),
                                 Optional.empty())));
         return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.build()));
     }

@@ -58,8 +58,8 @@ class StrategyChoiceTest {
                 row("nn?", metadata(MetadataMode.STATIC_QUORUM, "3.9"), MIRROR, "copied"),
                 // versions
                 row("???", metadata(MetadataMode.ZOOKEEPER, "2.3"), NONE, "reassign"),
-                row("n??", metadata(MetadataMode.ZOOKEEPER, "2.3"), MIRROR, "copied"),
-                row("n??", metadata(MetadataMode.ZOOKEEPER, "2.0"), NONE, "do not support 2.0"),
+                row("n??", metadata(MetadataMode.ZOOKEEPER, "2.4"), SHARED, "one cluster"),
+                row("n??", metadata(MetadataMode.ZOOKEEPER, "2.3"), NONE, "2.4 or later"),
                 // replicas, brokers and racks
                 row("???", room(3, 3, 2, 2), NONE, "3 replicas, but there are only 2 new brokers"),
                 row("n??", room(3, 3, 2, 2), MIRROR, "copied"),

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.common.base.StepId;
 import io.convoy.common.base.TestProofs;
-import io.convoy.engine.kafka.connection.GroupOffsetAdmin;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.MirrorStateReader;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
@@ -159,7 +158,7 @@ record ExactOffsetScenarios(KafkaRig rig) {
 
             var groups = rig.connections()
                     .getTopicAdminForSide(rig.cluster(), "dc_from")
-                    .withAdmin(GroupOffsetAdmin::new)
+                    .groupOffsetAdmin()
                     .read(Set.of(GROUP, "paid"), (group, reason) -> {});
 
             producer.abortTransaction();

@@ -99,3 +99,7 @@
 - {key: 'waivers[table:]', change: {waivers: [{name: 'table:orders.rows', reason: test}]}}
 - {key: 'waivers[transactions:]', change: {waivers: [{name: 'transactions:orders', reason: test}]}}
 - {key: 'waivers[gate:]', change: {waivers: [{name: 'gate:confirm-new-brokers', reason: test}]}}
+- {key: 'topics', change: {topics: {include: ['shop.*']}}}
+- {key: 'topics', change: {topics: {exclude: ['shop.*']}}}
+- {key: 'groups', change: {groups: {include: ['shop.*']}}}
+- {key: 'groups', change: {groups: {exclude: ['shop.*']}}}

@@ -75,7 +75,9 @@ record AdminReads(RecordCluster cluster, ClusterLink link) {
                         Maps.transformValues(cluster.topics, topic -> new TopicListing(topic.name, topic.id, false)))));
             case "describeTopics" -> Arrays.asList(null, describeTopics((Collection<String>) arguments[0]));
             case "describeConfigs" ->
-                List.of(link.completeEach((Collection<ConfigResource>) arguments[0], this::describeConfig));
+                List.of(link.completeEach(
+                        (Collection<ConfigResource>) arguments[0],
+                        resource -> cluster.service.filterConfig(resource, describeConfig(resource))));
             case "describeLogDirs" ->
                 List.of(link.completeEach((Collection<Integer>) arguments[0], this::describeLogDirs));
             case "listOffsets" ->

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,13 +19,18 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** Convoy's connection to one cluster. Each part of a request can time out by itself. */
-record ClusterLink(RecordCluster cluster, ConvoyLink network) {
+record ClusterLink(RecordCluster cluster, ConvoyLink network, Optional<ApiException> refusal) {
 
     private static final Duration ROUND_TRIP = Duration.ofMillis(5);
     private static final Duration API_TIMEOUT = Duration.ofSeconds(15);
+
+    ClusterLink(RecordCluster cluster, ConvoyLink network) {
+        this(cluster, network, Optional.empty());
+    }
 
     Admin openAdmin() {
         return Stubs.create(Admin.class, (method, arguments) -> {
@@ -35,7 +41,10 @@ record ClusterLink(RecordCluster cluster, ConvoyLink network) {
             return AdminResults.ofMethod(
                     method,
                     method.startsWith("describe") || method.startsWith("list")
-                            ? new AdminReads(cluster, this).answer(method, arguments)
+                            ? new AdminReads(
+                                            cluster,
+                                            new ClusterLink(cluster, network, cluster.service.findRefusal(method)))
+                                    .answer(method, arguments)
                             : new AdminChanges(cluster, this).answer(method, arguments));
         });
     }
@@ -85,6 +94,9 @@ record ClusterLink(RecordCluster cluster, ConvoyLink network) {
     <T> KafkaFuture<T> complete(Supplier<T> answer) {
         return AdminResults.complete(() -> {
             requireOpen();
+            if (refusal.isPresent()) {
+                throw refusal.get();
+            }
             return answer.get();
         });
     }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
@@ -38,11 +40,18 @@ final class Estate {
     /** The objections whose consequence the operator has accepted by name, such as {@code order:audit}. */
     final Set<String> acceptedLosses = new TreeSet<>();
 
+    /** The topics of the source that must not move. */
+    final Map<String, RecordTopic> stayingTopics = new TreeMap<>();
+
+    /** Whether the run has left a source that keeps running. Its old topics are then their owner's affair. */
+    boolean hasLeftSource;
+
     Estate(MoveOptions options) {
         this.options = options;
         this.destination = new RecordCluster("new", options.offsetsRetention());
         this.worker = new MirrorWorker(source, destination, options.mirrorLag());
         addBrokers(source, MoveOptions.SOURCE_SUBNET);
+        source.service = options.setup().source();
         createTopicsAndClients();
         source.authorizer.acls.addAll(List.of(
                 Authorizer.createAcl(Client.PRINCIPAL, AclPermissionType.ALLOW, AclOperation.ALL, "*"),
@@ -117,6 +126,10 @@ final class Estate {
         client.startProducers(source, topic -> true);
         clients.add(client);
         return client;
+    }
+
+    Stream<RecordTopic> listMovedTopics() {
+        return source.topics.values().stream().filter(topic -> !stayingTopics.containsKey(topic.name));
     }
 
     Optional<Client> findClient(String name) {

@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the seed chooses about the clusters, the clients and the target. */
-record MoveOptions(String strategy, Chosen chosen) {
+record MoveOptions(String strategy, Chosen chosen, Setup setup) {
 
     static final String SOURCE_SUBNET = "127.48.1.";
     static final String DESTINATION_SUBNET = "127.48.2.";
 
-    private static final Choice TARGET = Choice.of("target", "existing", "new");
+    static final Choice TARGET = Choice.of("target", "existing", "new");
     private static final Choice APPLICATIONS = Choice.of("applications", "all", "all", "some", "none", "none");
     private static final Choice BROKERS = Choice.of("brokers", 1, 1, 3);
     private static final Choice LIBRARY = Choice.of("library", "java", "java", "librdkafka", "kafkajs");
@@ -53,6 +53,10 @@ record MoveOptions(String strategy, Chosen chosen) {
             access: {contactPoints: ["%s1:9092"]}
             target: {%s}
             """;
+
+    MoveOptions(String strategy, Chosen chosen) {
+        this(strategy, chosen, Setup.SELF_RUN);
+    }
 
     boolean isMirrored() {
         return strategy.equals(MirrorMakerPlanBuilder.STRATEGY);
@@ -123,7 +127,10 @@ record MoveOptions(String strategy, Chosen chosen) {
         List<String> target = new ArrayList<>(List.of("strategy: " + strategy));
         if (isIntoExisting()) {
             target.add("existing: true, datacenters: [{name: new}]");
-            target.add("access: {contactPoints: [\"" + DESTINATION_SUBNET + "1:9092\"]}");
+            target.add("access: {contactPoints: [\"" + DESTINATION_SUBNET + "1:9092\"]"
+                    + (setup.destination() == Setup.Manager.IAM
+                            ? ", securityProtocol: SASL_SSL, saslMechanism: AWS_MSK_IAM}"
+                            : "}"));
             if (isMirrored()) {
                 target.add("workers: "
                         + IntStream.rangeClosed(1, workers)
@@ -136,6 +143,9 @@ record MoveOptions(String strategy, Chosen chosen) {
             if (workers > 1) {
                 target.add("mirrorWorkers: " + workers);
             }
+        }
+        if (setup.isPartial()) {
+            target.add(setup.selection().yaml);
         }
         if (hasConnect()) {
             target.add("services: [{name: billing, kind: connect}]");

@@ -17,6 +17,7 @@ final class ProtectionInvariants {
     private record Access(String principal, String topic) {}
 
     private final Estate estate;
+    private final int initialTopicCount;
 
     /** A revocation may take until the source's retirement to arrive. */
     private final Set<Access> everGranted = new HashSet<>();
@@ -26,6 +27,7 @@ final class ProtectionInvariants {
 
     ProtectionInvariants(Estate estate) {
         this.estate = estate;
+        this.initialTopicCount = estate.destination.topics.size();
         compareAccess();
     }
 
@@ -48,7 +50,7 @@ final class ProtectionInvariants {
     void requireUntouchedDestination() {
         require(
                 estate.options.isIntoExisting()
-                        ? estate.destination.topics.size() == 1
+                        ? estate.destination.topics.size() == initialTopicCount
                         : !estate.destination.isAvailable(),
                 "the rollback has undone nothing, although the destination was set up");
     }
@@ -57,13 +59,19 @@ final class ProtectionInvariants {
         RecordCluster destination = estate.destination;
         require(estate.worker.findMachine().filter(Machine::isRunning).isEmpty(), "MirrorMaker still runs");
         require((hasSucceeded ? destination : estate.source).quotas.isEmpty(), "MirrorMaker's quotas are left");
-        require(estate.source.isRetired() == hasSucceeded, "the source is not as the run reports");
+        require(
+                estate.source.isRetired()
+                        == (hasSucceeded && !estate.options.setup().keepsSource()),
+                "the source is not as the run reports");
         require(
                 !estate.options.isIntoExisting() || destination.topics.containsKey(Estate.OTHER_TENANT),
                 "another tenant's topic is gone");
         if (hasSucceeded) {
             gained = gained.or(() -> findAccessBeyond(granted));
-            estate.source.topics.values().forEach(this::checkCopy);
+            require(
+                    estate.source.isRetired() || estate.source.quotas.isEmpty(),
+                    "MirrorMaker's quotas are left in the source");
+            estate.listMovedTopics().forEach(this::checkCopy);
         } else {
             require(estate.options.isIntoExisting() || !destination.isAvailable(), "the new cluster still runs");
         }

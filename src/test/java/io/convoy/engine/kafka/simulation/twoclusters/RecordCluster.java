@@ -33,6 +33,7 @@ final class RecordCluster {
     /** Is told of a topic just before Convoy deletes it or gives up its brokers. */
     Consumer<RecordTopic> beforeDestruction = topic -> {};
 
+    ImitatedService service = ImitatedService.NONE;
     String clusterId;
 
     final Duration offsetsRetention;

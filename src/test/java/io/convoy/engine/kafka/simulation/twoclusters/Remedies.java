@@ -49,7 +49,10 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
         int colon = objection.name().indexOf(':');
         String subject = objection.name().substring(colon + 1);
         return switch (objection.name().substring(0, colon)) {
-            case "acl" -> alignAcl(subject, objection.detail());
+            case "acl" -> {
+                boolean hasChanged = alignAcl(subject, objection.detail());
+                yield objection.detail().contains("policies") ? waive(objection) : hasChanged;
+            }
             case "application" -> estate.declared.add(estate.findClient(subject).orElseThrow());
             case "retention", "existing-topic" -> waive(objection);
             case "order" -> objection.detail().contains("may be out of order") && accept(objection);

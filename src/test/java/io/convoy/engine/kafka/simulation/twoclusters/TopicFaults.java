@@ -39,7 +39,7 @@ record TopicFaults(Estate estate, ProtectionInvariants protection) {
         return Fault.of(
                 name,
                 chosen -> {
-                    if (estate.source.isAvailable()) {
+                    if (estate.source.isAvailable() && !estate.hasLeftSource) {
                         change.accept(chosen);
                         protection.compareAccess();
                     }

@@ -58,6 +58,7 @@ public abstract class TwoClusterStrategy implements Strategy {
                 GeneralStep.ProvisionNodes.class,
                 GeneralStep.RetireNodes.class,
                 KafkaStep.MeasureOffsets.class));
+        types.remove(TwoClusterStep.LeaveSource.class);
         types.removeAll(
                 this instanceof MirrorMaker
                         ? List.of(

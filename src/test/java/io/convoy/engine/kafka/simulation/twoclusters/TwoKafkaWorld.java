@@ -13,6 +13,7 @@ import io.convoy.engine.kafka.throttle.ThrottleLedger;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.inventory.applications.ApplicationCatalog;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -53,7 +54,10 @@ final class TwoKafkaWorld implements World {
     private final RecordInvariants records;
     private final ProtectionInvariants protection;
     private final Workload workload;
+    private final StayingWorkload staying;
+    private final DestinationOwner destinationOwner;
     private final Random ownersRandom;
+    private @Nullable SimulatedConvoy server;
     private final Cluster cluster;
     private final ChangePlan plan;
 
@@ -63,6 +67,8 @@ final class TwoKafkaWorld implements World {
     TwoKafkaWorld(MoveOptions options, long seed) {
         SplittableRandom seeds = new SplittableRandom(seed);
         estate = new Estate(options);
+        staying = new StayingWorkload(estate);
+        destinationOwner = new DestinationOwner(estate);
         machines = new Machines(estate.source, estate.destination, estate.worker, link);
         records = new RecordInvariants(estate);
         protection = new ProtectionInvariants(estate);
@@ -70,14 +76,18 @@ final class TwoKafkaWorld implements World {
         ownersRandom = new Random(seeds.nextLong());
         cluster = options.createEntry(1);
         connect();
-        Planner planner = (Planner) StandIns.call(
-                beans.get(beans.findType("TwoClusterPlanners")),
-                options.isMirrored() ? "mirrorMakerPlanner" : "drainOutPlanner");
-        plan = planner.createPlan("simulation", cluster);
+        plan = createPlan();
 
         if (plan.isBlocked()) {
             throw new AssertionError("The plan is blocked: " + plan.findings());
         }
+    }
+
+    ChangePlan createPlan() {
+        Planner planner = (Planner) StandIns.call(
+                beans.get(beans.findType("TwoClusterPlanners")),
+                estate.options.isMirrored() ? "mirrorMakerPlanner" : "drainOutPlanner");
+        return planner.createPlan("simulation", cluster);
     }
 
     private void connect() {
@@ -129,7 +139,8 @@ final class TwoKafkaWorld implements World {
         return List.of(
                 new ServerFaults(estate, machines).list(),
                 new ClientFaults(estate, workload, owners).list(),
-                new TopicFaults(estate, protection).list());
+                Stream.concat(new TopicFaults(estate, protection).list().stream(), staying.listFaults().stream())
+                        .toList());
     }
 
     @Override
@@ -144,11 +155,11 @@ final class TwoKafkaWorld implements World {
     @Override
     public void begin(SimulatedConvoy convoy) {
         workload.begin();
+        staying.begin(link);
+        destinationOwner.begin(link);
+        server = convoy;
         link.observeChanges(change -> protection.compareAccess());
-        VirtualTime.every(
-                CLEANUP_INTERVAL,
-                () -> records.checkOwnership(
-                        TopicOwnership.load(convoy.get(NoteStore.class).open(convoy.id()))));
+        VirtualTime.every(CLEANUP_INTERVAL, () -> records.checkOwnership(TopicOwnership.load(openNotes())));
         VirtualTime.every(CLEANUP_INTERVAL, () -> Stream.of(estate.source, estate.destination)
                 .filter(RecordCluster::isAvailable)
                 .forEach(side -> {
@@ -158,6 +169,10 @@ final class TwoKafkaWorld implements World {
                     records.checkRetention(side);
                     side.cleanUp();
                 }));
+    }
+
+    private RunNotes openNotes() {
+        return requireNonNull(server).get(NoteStore.class).open(server.id());
     }
 
     private boolean warnsOfOffsetsRetention() {
@@ -189,12 +204,32 @@ final class TwoKafkaWorld implements World {
     @Override
     public void assertSafe(Position position) {
         requireNonNull(owners).readRequests(position);
+        if (position.currentSteps(TwoClusterStep.CopyAccess.class)
+                .anyMatch(step -> step.export().isPresent())) {
+            destinationOwner.applyExport(openNotes());
+        }
+        if (!requireNonNull(server).state().isFinal()
+                && server.position()
+                        .completedSteps(TwoClusterStep.LeaveSource.class)
+                        .findAny()
+                        .isPresent()) {
+            leaveSource();
+        }
         if (position.direction() == RunState.Direction.FORWARD
                 && position.findCurrentStep().orElse(null) instanceof TwoClusterStep.MoveApplications) {
             owners.readBoard().forEach(records::checkProof);
         }
         hasUndoneStep = position.direction() == RunState.Direction.BACK
                 && (hasUndoneStep || position.findCurrentStep().isPresent());
+    }
+
+    /** The moved topics must be as dispensable as if the source were deleted. */
+    private void leaveSource() {
+        if (!estate.hasLeftSource && estate.options.setup().keepsSource()) {
+            estate.hasLeftSource = true;
+            estate.listMovedTopics().forEach(estate.source.beforeDestruction);
+            staying.checkDeparture();
+        }
     }
 
     @Override
@@ -215,6 +250,9 @@ final class TwoKafkaWorld implements World {
 
     @Override
     public void checkInvariants(boolean isConvoyUp) {
+        destinationOwner.copyUnlistedRights();
+        destinationOwner.throwIfOverruled();
+        staying.throwIfTouched();
         records.throwIfBroken();
         protection.throwIfBroken();
     }
@@ -232,6 +270,9 @@ final class TwoKafkaWorld implements World {
 
     @Override
     public void checkEnd(RunState end) {
+        if (end instanceof RunState.Succeeded) {
+            leaveSource();
+        }
         if (end instanceof RunState.RolledBack && !hasUndoneStep) {
             protection.requireUntouchedDestination();
         }
