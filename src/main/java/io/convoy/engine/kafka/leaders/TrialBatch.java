@@ -143,10 +143,14 @@ record TrialBatch(
                         .toList()));
     }
 
-    /** Idle partitions need the whole baseline too, because they would otherwise fill the first, small batches. */
+    /**
+     * Lists the partitions that have their baseline, or a new leader already. Idle ones need the whole time too, because they would
+     * otherwise fill the first, small batches.
+     */
     Set<PartitionId> listSampled() {
         return trials.stream()
-                .filter(trial -> !sampledAt.isBefore(trial.since().plus(PartitionTrial.BASELINE)))
+                .filter(trial -> trial.stage() != Stage.BEFORE_ELECTION
+                        || !sampledAt.isBefore(trial.since().plus(PartitionTrial.BASELINE)))
                 .map(PartitionTrial::id)
                 .collect(Collectors.toSet());
     }
