@@ -20,7 +20,7 @@ import java.util.Set;
 final class DemoMonitor {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final String INITIAL_STATUS = "The program begins";
+    private static final String BETWEEN_STEPS = "Waiting for the next step";
 
     private final Narrator narrator;
 
@@ -33,7 +33,7 @@ final class DemoMonitor {
     private final DemoDirectory directory;
     private final Set<String> clustersWithNewSeeds = new HashSet<>();
 
-    private volatile String status = INITIAL_STATUS;
+    private volatile String status = BETWEEN_STEPS;
 
     DemoMonitor(Narrator narrator, DemoProgram program, DemoDirectory directory) {
         this.directory = directory;
@@ -59,7 +59,8 @@ final class DemoMonitor {
             } else {
                 runs.forEach(run -> phases.show(run.summary().cluster(), run.steps()));
             }
-            status = runs.isEmpty() ? INITIAL_STATUS : RunView.describeCurrentSteps(runs);
+            String currentSteps = RunView.describeCurrentSteps(runs);
+            status = currentSteps.isEmpty() ? BETWEEN_STEPS : currentSteps;
 
             if (program.raiseLimitAfterCopy(runs)) {
                 board.finish();
