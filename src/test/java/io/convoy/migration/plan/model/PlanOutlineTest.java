@@ -49,7 +49,7 @@ class PlanOutlineTest {
                 .containsExactlyInAnyOrder("""
                         await-last-records await-quiet await-writes check-consistency check-empty-datacenter
                         check-existing-cluster check-ownership check-partitions check-seeds check-unused-keyspaces
-                        deliver-hints found-cluster join-brokers join-observers leave-clients move-applications preflight
+                        deliver-hints found-cluster join-brokers join-observers leave-clients leave-source move-applications preflight
                         prove-no-clients prove-replication start-service verify-datacenter verify-settings
                         """.split("\\s+"));
     }
