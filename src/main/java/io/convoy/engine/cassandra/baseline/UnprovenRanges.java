@@ -218,7 +218,10 @@ public final class UnprovenRanges {
         return keyspaces.stream()
                 .map(keyspace -> Optional.ofNullable(provenAt.get(keyOf(flow, keyspace)))
                         .map(times -> times.getOrDefault(purpose, Instant.EPOCH))
-                        .orElseGet(() -> copiedFrom.getOrDefault(flow.destination(), ring.at())))
+                        .or(() -> findCopyStart(flow.destination()))
+                        // In a rollback, a keyspace that was never compared may have taken writes on the new nodes.
+                        .or(() -> findCopyStart(flow.origin()))
+                        .orElse(ring.at()))
                 .min(Comparator.naturalOrder())
                 .orElse(ring.at());
     }

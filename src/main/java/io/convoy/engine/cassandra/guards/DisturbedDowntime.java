@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells whether the new datacenter may have missed writes since the comparison for which its clients were stopped. That
+ * Tells whether the destination may have missed writes since the comparison for which its clients were stopped. That
  * takes a replaced node, or the clients of a further datacenter, which keep writing. Stopped clients wait for another
  * comparison only if it is short.
  */
@@ -34,7 +34,8 @@ record DisturbedDowntime(ClientCutover cutover, GuardClusterAccess clusterAccess
                 .toList();
         UnprovenRanges unproven = UnprovenRanges.observe(
                 context.notes(), clusterAccess.readHintLossSnapshot(context.cluster(), liveNodes, context.now()), ring);
-        Instant copyStart = unproven.findCopyStart(cutover.destination()).orElse(Instant.EPOCH);
+        Instant copyStart =
+                unproven.findCopyStart(cutover.comparison().datacenter()).orElse(Instant.EPOCH);
         Set<String> writers = ring.peers().stream()
                 .map(Peer::datacenter)
                 .filter(datacenter -> !datacenter.equals(cutover.origin())

@@ -85,22 +85,20 @@ final class MissedWritesProof implements ClientGateProof {
 
     @Override
     public boolean appliesTo(ClientGate gate, Position position) {
-        return ClientCutover.find(position)
-                .filter(cutover -> !cutover.isRollback() || gate.action() != ClientGate.Action.START)
-                .isPresent();
+        return ClientCutover.find(position).isPresent();
     }
 
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
-        if (cutover.isRollback()) {
-            return new RollbackCatchUp(cutover, clusterAccess, context).check();
-        }
-        Optional<Watch> stored = context.notes().find(noteKey(context));
+        Optional<Watch> stored = context.notes().find(noteKey(context)).filter(watch -> !cutover.isRollback());
         if (gate.action() == ClientGate.Action.START
                 && stored.isEmpty()
                 && !new DisturbedDowntime(cutover, clusterAccess, context).needsProof()) {
             return Optional.empty();
+        }
+        if (cutover.isRollback()) {
+            return new RollbackCatchUp(cutover, clusterAccess, context).check();
         }
         Optional<Recheck> recheck = stored.flatMap(Watch::recheck);
         Optional<Outcome> comparing = recheck.flatMap(started ->
