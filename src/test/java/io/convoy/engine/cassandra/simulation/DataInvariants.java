@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Judges the replicas' contents.
@@ -68,9 +67,13 @@ final class DataInvariants {
             recordDestroyedDeletion(row);
             cluster.clients.listApplications().forEach(application -> checkReadable(row, application));
             checkLastCopy(row);
-            if (haveReplicasMoved) {
-                IntStream.rangeClosed(1, cluster.shape.datacenters())
-                        .forEach(number -> checkCopy(row, "old" + number, "new" + number));
+            for (int number = 1; number <= cluster.shape.datacenters(); number++) {
+                // A crash can take a write from an old replica long before the new datacenter gets its replicas.
+                if (haveReplicasMoved
+                        || (rows.damaged.contains(row)
+                                && ring.listReplicas(row, "new" + number).isEmpty())) {
+                    checkCopy(row, "old" + number, "new" + number);
+                }
             }
         });
         rows.changed.clear();
