@@ -59,14 +59,15 @@ public final class K8ssandraLab implements AutoCloseable {
     private final KubernetesSide oldSide;
     private final KubernetesSide newSide;
 
-    private K8ssandraLab(Path directory, Lab lab, List<String> dataPlanes) {
+    private K8ssandraLab(Path directory, Lab lab, List<String> dataPlanes, List<String> usedSides) {
         Operators programs = RealOperators.findConfiguredDirectory()
                 .<Operators>map(binaries -> new RealOperators(binaries, lab))
                 .orElseGet(() -> new SimulatedOperators(lab, podsWithFailingRebuild));
         List<ObjectNode> controlPlaneDefinitions = programs.loadDefinitions(true);
         List<ObjectNode> dataPlaneDefinitions = programs.loadDefinitions(false);
         Map<String, List<ObjectNode>> definitions = new HashMap<>();
-        for (String side : List.of(KubernetesLab.OLD, KubernetesLab.NEW)) {
+        definitions.put(KubernetesLab.OLD, List.of());
+        for (String side : usedSides) {
             definitions.put(side, controlPlaneDefinitions);
             dataPlanes.forEach(name -> definitions.put(side + "-" + name, dataPlaneDefinitions));
         }
@@ -93,12 +94,23 @@ public final class K8ssandraLab implements AutoCloseable {
      * @param dataPlanes the {@code k8sContext} names; {@code east} has the kubeconfig contexts {@code old-east} and {@code new-east}
      */
     public static K8ssandraLab start(Path directory, Lab lab, List<String> dataPlanes) {
-        K8ssandraLab kubernetes = new K8ssandraLab(directory, lab, dataPlanes);
+        return start(directory, lab, dataPlanes, List.of(KubernetesLab.OLD, KubernetesLab.NEW));
+    }
+
+    /** Starts the target of a move from machines. The old side is only an empty API server. */
+    public static K8ssandraLab startNewSide(Path directory, Lab lab) {
+        return start(directory, lab, List.of(), List.of(KubernetesLab.NEW));
+    }
+
+    private static K8ssandraLab start(Path directory, Lab lab, List<String> dataPlanes, List<String> usedSides) {
+        K8ssandraLab kubernetes = new K8ssandraLab(directory, lab, dataPlanes, usedSides);
+        List<KubernetesSide> sides = Stream.of(kubernetes.oldSide, kubernetes.newSide)
+                .filter(side -> usedSides.contains(side.controlPlane().context()))
+                .toList();
         try {
-            kubernetes.servers.clusters().forEach(LabKubernetesCluster::startControllers);
-            kubernetes.install(kubernetes.oldSide, lab);
-            kubernetes.install(kubernetes.newSide, lab);
-            kubernetes.servers.clusters().forEach(K8ssandraLab::awaitOperators);
+            sides.stream().flatMap(KubernetesSide::clusters).forEach(LabKubernetesCluster::startControllers);
+            sides.forEach(side -> kubernetes.install(side, lab));
+            sides.stream().flatMap(KubernetesSide::clusters).forEach(K8ssandraLab::awaitOperators);
             return kubernetes;
         } catch (RuntimeException e) {
             kubernetes.close();

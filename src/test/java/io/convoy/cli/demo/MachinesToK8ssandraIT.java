@@ -104,7 +104,7 @@ class MachinesToK8ssandraIT {
         ShopRig.DEMO_DIRECTORY.deleteServerData();
         resources.push(() -> listNodes().forEach(LabNode::retire));
         CompletableFuture<Void> machines = CompletableFuture.runAsync(MachinesToK8ssandraIT::startMachines);
-        kubernetes = K8ssandraLab.start(DIRECTORY, TestLab.lab());
+        kubernetes = K8ssandraLab.startNewSide(DIRECTORY, TestLab.lab());
         resources.push(kubernetes);
         convoy = new TestConvoy(
                 ShopRig.DEMO_DIRECTORY,

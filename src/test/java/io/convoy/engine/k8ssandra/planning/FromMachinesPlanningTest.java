@@ -13,6 +13,7 @@ import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.inventory.importer.binding.InventorySnippets;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.PlatformPhases;
@@ -116,6 +117,18 @@ class FromMachinesPlanningTest {
                         "await-cluster",
                         "hand-over-cluster")
                 .doesNotContain("pause-operators", "copy-secrets", "retire-cluster", "provision-nodes");
+    }
+
+    @Test
+    void numbersOfEveryTypeSurviveThePlansStorage() {
+        settings.putAll(Map.of("whole", "12.0", "fraction", "0.1", "tiny", "1.0E-4", "large", "17179869184"));
+        ChangePlan plan = plan();
+
+        assertThat(List.of(
+                        PlanSerializer.fromJson(PlanSerializer.toJson(plan)),
+                        PlanSerializer.fromYaml(PlanSerializer.toYaml(plan))))
+                .extracting(PlanSerializer::digestOf)
+                .containsOnly(PlanSerializer.digestOf(plan));
     }
 
     @Test
