@@ -172,7 +172,9 @@ class MachinesToK8ssandraIT {
         assertThat(convoy.createPlan().toString()).contains("Its login does not work in the ring");
         storeSuperuser(OPERATOR.password());
 
-        startRun(1);
+        String firstRun = startRun(1);
+        convoy.awaitBegun(firstRun, "rebuild-datacenter");
+        convoy.rollBack(firstRun);
         ShopRig.driveRunToEnd(convoy, workload, true);
         assertThat(kubernetes.listNewSideResources()).isEmpty();
         assertReplicatedOnlyTo(OPERATOR);
