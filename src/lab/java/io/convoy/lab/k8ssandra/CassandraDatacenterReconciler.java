@@ -105,11 +105,19 @@ final class CassandraDatacenterReconciler {
         KubernetesObject resource = spec.resource();
         boolean isCurrent = status.has(USERS_UPSERTED_FIELD)
                 && status.path("observedGeneration").asLong() == resource.generation();
-        if (isCurrent || resource.annotation(K8ssandraNames.SKIP_USER_CREATION).equals(Optional.of("true"))) {
+        boolean skipsUsers =
+                resource.annotation(K8ssandraNames.SKIP_USER_CREATION).equals(Optional.of("true"));
+        if (isCurrent || (skipsUsers && ringSessions.hasSuperuser(spec.ringName()))) {
             return;
         }
         CqlClientConfig superuser = readLogin(
                 spec, addresses, resource.spec().path("superuserSecretName").asText(spec.ringName() + "-superuser"));
+        if (skipsUsers) {
+            // The ring began on machines. Unlike the real operators, the simulated ones need a login to alter
+            // keyspaces.
+            ringSessions.registerSuperuser(spec.ringName(), superuser.user(), superuser.password());
+            return;
+        }
         if (ringSessions.hasSuperuser(spec.ringName())) {
             ringSessions.runAsSuperuser(spec.ringName(), administrator -> administrator.upsertSuperuser(superuser));
         } else {
