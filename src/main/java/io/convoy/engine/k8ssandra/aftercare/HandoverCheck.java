@@ -72,7 +72,7 @@ final class HandoverCheck implements AftercareCheck {
     static CheckResult export(Resource cluster) {
         Resource manifest = ClusterManifestBuilder.toManifest(
                 cluster.name(), cluster.namespace(), cluster, cluster.childAt("spec"));
-        List<String> secrets = PlainTextSecretFinder.findPaths(manifest);
+        List<String> secrets = PlainTextSecretFinder.findSuspectPaths(manifest);
         List<String> lines =
                 secrets.isEmpty() ? Json.write(YAML, manifest.tree()).lines().toList() : List.of();
         return FieldManagers.of(cluster)

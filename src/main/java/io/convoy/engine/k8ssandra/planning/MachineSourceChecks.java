@@ -83,7 +83,7 @@ final class MachineSourceChecks {
                         tool,
                         "The operator would create its keyspace during the move, and creates no role until the old datacenters are detached.",
                         "Leave it out of " + TEMPLATE + ", and add it after the move."));
-        List<String> secrets = PlainTextSecretFinder.findPaths(spec);
+        List<String> secrets = PlainTextSecretFinder.findSuspectPaths(spec);
         if (!secrets.isEmpty()) {
             addBlocker(
                     "secrets",

@@ -9,6 +9,8 @@ import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.migration.aftercare.CheckResult;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HandoverCheckTest {
 
@@ -48,6 +50,35 @@ class HandoverCheckTest {
         assertThat(HandoverCheck.export(parse(CLUSTER.formatted("Update", "password")))
                         .evidence())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "additionalOptions: [-Djavax.net.ssl.keyStorePassword=hunter2]",
+                "env: [{name: AWS_SECRET_ACCESS_KEY, value: hunter2}]",
+                "sinks: [{config: 'default_api_key = \"hunter2\"'}]",
+                "url: 'https://metrics:hunter2@127.0.0.1/write'"
+            })
+    void aSecretInsideATextIsNotExported(String field) {
+        assertThat(HandoverCheck.export(parse(CLUSTER.formatted("Update", field + ", key")))
+                        .toString())
+                .contains("secrets in plain text")
+                .doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "additionalOptions: [-Djmxremote.password.file=/etc/jmx, -Dcassandra.initial_token=1]",
+                "env: [{name: API_KEY, valueFrom: {secretKeyRef: {name: metrics, key: password}}}]",
+                "sinks: [{config: 'password = \"${PASSWORD}\"'}]",
+                "authenticator: PasswordAuthenticator, url: 'https://127.0.0.1:9090/write'"
+            })
+    void aReferenceToASecretIsExported(String field) {
+        assertThat(HandoverCheck.export(parse(CLUSTER.formatted("Update", field + ", key")))
+                        .evidence())
+                .isNotEmpty();
     }
 
     private static Resource parse(String yaml) {
