@@ -43,7 +43,8 @@ final class AddReaperSeedsHandler implements StatelessHandler<AddReaperSeeds> {
         }
         return ReaperSeeds.listLiveNodes(clusterConnections, ring, step.datacenter()).stream()
                 .findFirst()
-                .map(address -> Outcome.done(seeds.get().offer(address, ReaperSeeds.jmxPortOf(cluster))))
+                .map(address ->
+                        Outcome.done(seeds.get().offer(address, ReaperSeeds.jmxPortOf(cluster, context.direction()))))
                 .orElseGet(() -> Outcome.waiting(
                         "No node of " + step.datacenter() + " is up for Reaper to connect to", POLL_INTERVAL));
     }

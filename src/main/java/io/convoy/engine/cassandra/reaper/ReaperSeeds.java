@@ -9,6 +9,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.RunState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +104,10 @@ record ReaperSeeds(ReaperClient reaper, String clusterName, Optional<KubernetesA
                 POLL_INTERVAL);
     }
 
-    static int jmxPortOf(Cluster cluster) {
-        return cluster.access().flatMap(Access::jmx).map(Access.Jmx::port).orElse(Access.Jmx.DEFAULT_PORT);
+    /** Returns the JMX port of the nodes that stay: the new ones, or in a rollback the old ones. */
+    static int jmxPortOf(Cluster cluster, RunState.Direction direction) {
+        return cluster.findJmx(direction == RunState.Direction.FORWARD)
+                .map(Access.Jmx::port)
+                .orElse(Access.Jmx.DEFAULT_PORT);
     }
 }

@@ -62,7 +62,11 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
                 .flatMap(MigrationTarget::access)
                 .flatMap(Access::kubernetes);
         Outcome seeds = new ReaperSeeds(reaper.get(), reaperClusterName.get(), newSide)
-                .update(step.datacenter(), liveNodes, ring.addresses(), ReaperSeeds.jmxPortOf(context.cluster()));
+                .update(
+                        step.datacenter(),
+                        liveNodes,
+                        ring.addresses(),
+                        ReaperSeeds.jmxPortOf(context.cluster(), context.direction()));
         // The schedules do not wait for the operator to correct the seeds.
         int resumedCount = reaperLeases.resumePausedJobs(context.cluster(), context.run(), reaper.get());
         if (!(seeds instanceof Outcome.Done seedsDone)) {
