@@ -158,14 +158,10 @@ final class SandboxCommand implements Callable<Integer> {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("quarkus.log.level", "WARN");
         settings.put("convoy.notifications.label", "Simulation");
-        // No other instance could take over, so on a slow machine these limits would only end the sandbox.
-        settings.put("quarkus.transaction-manager.default-transaction-timeout", "1h");
-        settings.put("quarkus.datasource.jdbc.acquisition-timeout", "2m");
-        settings.put("quarkus.datasource.jdbc.additional-jdbc-properties.socketTimeout", "0");
-        settings.put("convoy.execution.lease", "1m");
         // No other instance could take over, so on a slow machine the usual limits would only end the sandbox.
         settings.put("quarkus.transaction-manager.default-transaction-timeout", "1h");
         settings.put("quarkus.datasource.jdbc.acquisition-timeout", "2m");
+        settings.put("quarkus.datasource.jdbc.additional-jdbc-properties.socketTimeout", "0");
         settings.put("convoy.execution.lease", "20s");
         settings.putAll(userSettings);
         boolean sendsNotifications = Boolean.parseBoolean(settings.get(SandboxMode.NOTIFICATIONS_PROPERTY));
