@@ -63,7 +63,7 @@ class FirstProgramTest {
     private String type(String line) throws IOException {
         String[] parts =
                 renamed(line).replace("'kind=*'", "'name=*-" + own + "'").split(" > ", 2);
-        CommandOutput answer = line.contains("simulate")
+        CommandOutput answer = line.startsWith("./convoy schedule simulate ")
                 ? CliRunner.runWithoutServer(words(parts[0]))
                 : CliRunner.run(words(parts[0]));
         assertThat(answer.exitCode()).as(line + ": " + answer.err()).isZero();
