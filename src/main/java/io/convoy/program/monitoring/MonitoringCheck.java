@@ -53,7 +53,8 @@ class MonitoringCheck implements AftercareCheck {
                 : List.of(new ItemDefinition(
                         name(),
                         "Monitoring covers the new nodes",
-                        "Let Prometheus scrape the new nodes instead of the old ones, and update the alert rules and dashboards.",
+                        "Let Prometheus scrape the new nodes " + (cluster.keepsSource() ? "as well as" : "instead of")
+                                + " the old ones, and update the alert rules and dashboards.",
                         DUE_AFTER,
                         ItemDefinition.Start.AUTOMATIC));
     }

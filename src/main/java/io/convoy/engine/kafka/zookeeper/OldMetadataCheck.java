@@ -85,9 +85,12 @@ final class OldMetadataCheck implements AftercareCheck {
     /**
      * Returns where the migration left metadata behind. That happens when the data moves to a second Kafka cluster, or
      * when new ZooKeeper servers split off from the old ensemble (a fork). It does not happen when the new servers take
-     * over the whole ensemble (a promotion).
+     * over the whole ensemble (a promotion). A source that keeps running still needs its metadata.
      */
     private static Optional<OldMetadata> findOldMetadata(MovedCluster cluster) {
+        if (cluster.keepsSource()) {
+            return Optional.empty();
+        }
         if (cluster.listSteps(TwoClusterStep.MakeTopics.class).findAny().isPresent()) {
             return cluster.before()
                     .match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)

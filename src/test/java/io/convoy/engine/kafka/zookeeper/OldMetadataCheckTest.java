@@ -2,9 +2,16 @@ package io.convoy.engine.kafka.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.common.base.RunId;
 import io.convoy.common.base.TestProofs;
+import io.convoy.inventory.importer.binding.InventorySnippets;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.migration.aftercare.CheckResult;
+import io.convoy.migration.aftercare.ItemDefinition;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.program.aftercare.InMemoryItemContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -18,6 +25,27 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs against a real ZooKeeper server in this JVM. */
 class OldMetadataCheckTest {
+
+    @Test
+    void aSourceThatKeepsRunningKeepsItsPath() {
+        Step copy = new TwoClusterStep.MakeTopics("old", "new");
+
+        assertThat(defineItems(copy)).hasSize(1);
+        assertThat(defineItems(copy, new TwoClusterStep.LeaveSource("old"))).isEmpty();
+    }
+
+    private static List<ItemDefinition> defineItems(Step... steps) {
+        Cluster cluster = InventorySnippets.readCluster("""
+                kind: kafka
+                version: 3.9.1
+                environment: production
+                metadata: {mode: zookeeper, servers: ["127.0.0.1:2181"]}
+                datacenters: [{name: old, nodes: [{name: n1, rack: r1}]}]
+                """);
+        return new OldMetadataCheck()
+                .defineItems(new InMemoryItemContext(RunId.random(), cluster, cluster, List.of(steps)).cluster());
+    }
+
     @Test
     void theItemStaysOpenUntilTheClustersPathIsDeleted(@TempDir Path directory) throws Exception {
         ZooKeeperServer server = new ZooKeeperServer(directory.toFile(), directory.toFile(), 2000);
