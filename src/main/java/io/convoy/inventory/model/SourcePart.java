@@ -5,6 +5,8 @@ import java.util.Optional;
 
 /** The topics and groups that a partial move takes out of a Kafka cluster: {@code target.topics} and {@code target.groups}. */
 public record SourcePart(NameFilter topics, NameFilter groups) {
+    /** The name under which a plan records its selection of topics. */
+    public static final String TOPICS_FACT = "target.topics";
 
     public static Optional<SourcePart> of(Cluster cluster) {
         return cluster.target().flatMap(MigrationTarget::part);

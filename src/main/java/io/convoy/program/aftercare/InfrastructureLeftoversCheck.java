@@ -80,10 +80,7 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                     "old-topics",
                     "The source's owner has retired what has moved",
                     "The old cluster still accepts records, which nothing copies. Revoke the moved clients' rights there now. Have its owner check that "
-                            + SourcePart.of(cluster.before())
-                                    .map(part -> "the topics " + part.topics().describe()
-                                            + " have not grown, and delete them.")
-                                    .orElse("no topic has grown or was left out, and delete the cluster."),
+                            + describeOwnersTask(cluster),
                     DUE_AFTER,
                     ItemDefinition.Start.MANUAL));
         }
@@ -160,6 +157,17 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                     ? Optional.of(List.of())
                     : Optional.empty();
         }
+    }
+
+    /** Reads the selection from the plan, because a further target replaces it in the inventory. */
+    private static String describeOwnersTask(MovedCluster cluster) {
+        return cluster.plan().facts().stream()
+                .filter(fact -> fact.name().equals(SourcePart.TOPICS_FACT))
+                .findFirst()
+                .map(
+                        topics -> "the moved topics (" + topics.value()
+                                + ") have not grown, and delete them. Internal topics, and any that the destination lacks, have not moved and must stay.")
+                .orElse("no topic has grown or was left out, and delete the cluster.");
     }
 
     private static String describeDnsTask(List<String> names) {

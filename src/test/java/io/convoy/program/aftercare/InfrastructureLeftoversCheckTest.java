@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.RunId;
 import io.convoy.engine.cassandra.model.TestClusters;
+import io.convoy.engine.kafka.existing.LedgerInventory;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
@@ -11,11 +12,15 @@ import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.MovedCluster;
+import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -74,6 +79,23 @@ class InfrastructureLeftoversCheckTest {
         assertThat(new InfrastructureLeftoversCheck().defineItems(moved).toString())
                 .contains("old.example", "lost.example")
                 .doesNotContain("stays.example", "alias.example");
+    }
+
+    @Test
+    void aPartThatHasAFurtherTargetStillRetiresOnlyItsOwnTopics() {
+        Cluster retargeted = LedgerInventory.withTarget("orderMatters: true");
+        MovedCluster moved = new InMemoryItemContext(
+                        RunId.random(), retargeted, retargeted, List.of(new TwoClusterStep.LeaveSource("old")))
+                .cluster();
+        ChangePlan plan =
+                moved.plan().withFacts(List.of(new Fact(SourcePart.TOPICS_FACT, "shop.*", Fact.Weight.BINDING)));
+
+        assertThat(new InfrastructureLeftoversCheck()
+                        .defineItems(new MovedCluster(moved.run(), plan, retargeted, retargeted)))
+                .singleElement()
+                .asString()
+                .contains("shop.*")
+                .doesNotContain("delete the cluster");
     }
 
     private static Datacenter createDatacenter(String name, String... hosts) {

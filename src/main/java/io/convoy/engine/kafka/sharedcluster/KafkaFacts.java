@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.sharedcluster;
 
 import io.convoy.common.base.ByteSize;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
+import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.Fact.Weight;
 import io.convoy.migration.plan.model.PlannedNode;
@@ -138,7 +139,7 @@ public final class KafkaFacts {
                         existing.topicSettings()))
                 .forEach((key, value) -> facts.add(new Fact("target." + key, value.toString(), Weight.BINDING))));
         migration.part().ifPresent(part -> {
-            facts.add(new Fact("target.topics", part.topics().describe(), Weight.BINDING));
+            facts.add(new Fact(SourcePart.TOPICS_FACT, part.topics().describe(), Weight.BINDING));
             facts.add(new Fact("target.groups", part.groups().describe(), Weight.BINDING));
         });
         migration
