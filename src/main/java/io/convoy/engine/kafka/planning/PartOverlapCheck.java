@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.planning;
 
+import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.sharedcluster.KafkaFacts;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
@@ -18,6 +19,7 @@ import jakarta.inject.Singleton;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Blocks the plan of an inventory entry that would move the same topics or groups as another entry of the same cluster. */
@@ -42,25 +44,60 @@ final class PartOverlapCheck implements PlanCheck {
         List<Cluster> others = inventory.listClusters().stream()
                 .filter(other -> other instanceof KafkaCluster && !other.name().equals(cluster.name()))
                 .toList();
-        return Stream.concat(
-                        others.stream().filter(other -> other.target().isPresent()), listFinishedParts(cluster, others))
-                .flatMap(other ->
-                        findOverlap(cluster, other)
-                                .filter(overlap -> hasSameSource(cluster, clusterId.get(), other))
-                                .stream())
-                .toList();
-    }
-
-    /** A finished part has left outdated topics behind. Only the move of the whole cluster, which retires it, may take them along. */
-    private Stream<Cluster> listFinishedParts(Cluster cluster, List<Cluster> others) {
-        return SourcePart.of(cluster).isEmpty()
-                ? Stream.empty()
-                : migrations
+        Predicate<Cluster> sharesSource = other -> hasSameSource(cluster, clusterId.get(), other);
+        Stream<Finding> unfinished = others.stream()
+                .filter(other -> other.target().isPresent())
+                .flatMap(other -> findOverlap(cluster, other)
+                        .or(() -> findSharedThrottle(cluster, other))
+                        .filter(finding -> sharesSource.test(other))
+                        .stream());
+        Stream<Finding> finished =
+                migrations
                         .asPlanned(others.stream()
                                 .filter(other -> other.target().isEmpty())
                                 .toList())
                         .stream()
-                        .filter(other -> SourcePart.of(other).isPresent());
+                        .flatMap(other ->
+                                findOutdatedTopics(cluster, other)
+                                        .filter(finding -> sharesSource.test(other))
+                                        .stream());
+        return Stream.concat(unfinished, finished).toList();
+    }
+
+    /** A finished part has left outdated topics behind. Only the move of the whole cluster, which retires it, may take them along. */
+    static Optional<Finding> findOutdatedTopics(Cluster cluster, Cluster finished) {
+        return SourcePart.of(finished)
+                .flatMap(part -> SourcePart.of(cluster).isPresent()
+                        ? findOverlap(cluster, finished)
+                        : Optional.of(new Finding(
+                                Finding.Severity.WARNING,
+                                "overlapping parts",
+                                "The entry " + finished.name() + " has moved the topics "
+                                        + part.topics().describe()
+                                        + " out of this cluster. Any that remain are outdated, but this plan moves them too.",
+                                "Finish its aftercare item old-topics first, and keep its clients where they are.")));
+    }
+
+    /** The quotas of a MirrorMaker that fills a new cluster are named after the two datacenters only. */
+    static Optional<Finding> findSharedThrottle(Cluster cluster, Cluster other) {
+        return findMirroredDatacenters(cluster)
+                .filter(names -> findMirroredDatacenters(other).equals(Optional.of(names)))
+                .map(names -> new Finding(
+                        Finding.Severity.WARNING,
+                        "throttle",
+                        "The entry " + other.name()
+                                + " has the same source and the same names of datacenters. While both run MirrorMaker, each replaces or removes the other's throttle.",
+                        "Give the target datacenters different names, or move one part after the other."));
+    }
+
+    private static Optional<List<String>> findMirroredDatacenters(Cluster cluster) {
+        return cluster.target()
+                .filter(target -> target.part().isPresent()
+                        && target.existing().isEmpty()
+                        && target.datacenters().size() == 1
+                        && !target.strategy().equals(DrainOutPlanBuilder.STRATEGY))
+                .map(target -> MigrationNodes.of(cluster))
+                .map(nodes -> List.of(nodes.mirrorAlias(), nodes.destination().name()));
     }
 
     /** An entry without a plan is known only by its addresses. Its own plan compares the ids later. */
