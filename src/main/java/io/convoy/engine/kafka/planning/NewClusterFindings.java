@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.config.BrokerSettingsFindings;
 import io.convoy.engine.kafka.config.BrokerTemplate;
 import io.convoy.engine.kafka.config.InheritedSettings;
 import io.convoy.engine.kafka.config.VersionChange;
+import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.model.BrokerConfiguration;
 import io.convoy.engine.kafka.model.Listener;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
@@ -22,6 +23,8 @@ import java.util.Set;
  */
 final class NewClusterFindings {
 
+    private static final String AUTHORIZER = "authorizer.class.name";
+
     private NewClusterFindings() {}
 
     static List<Finding> of(TwoClusterMigration migration) {
@@ -33,6 +36,15 @@ final class NewClusterFindings {
         checkPort(migration, template, newBroker).ifPresent(findings::add);
         if (NewClusterConfiguration.findManagedService(migration).isPresent()) {
             findings.add(checkManagedSource(migration, template, newBroker));
+        }
+        if (migration.refusedCalls().contains(OptionalCall.BROKER_CONFIGS)
+                && !template.targetSettings().containsKey(AUTHORIZER)) {
+            findings.add(new Finding(
+                    Severity.BLOCKER,
+                    "target.settings",
+                    "Convoy cannot read the settings of the source's brokers, so the new brokers would allow every client everything.",
+                    "Grant the login DescribeConfigs on the cluster, or put listeners, authentication and " + AUTHORIZER
+                            + " into target.settings. An empty value means no authorizer."));
         }
         if (newBroker.settings().entrySet().stream()
                 .anyMatch(setting -> setting.getKey().endsWith("sasl.enabled.mechanisms")

@@ -140,6 +140,10 @@ record MoveOptions(String strategy, Chosen chosen, Setup setup) {
         } else {
             target.add(
                     "datacenters: [{name: new, replaces: old, nodes: " + listNodes("new", DESTINATION_SUBNET) + "}]");
+            if (setup.source() == ImitatedService.SERVERLESS) {
+                target.add(
+                        "settings: {authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer}");
+            }
             if (workers > 1) {
                 target.add("mirrorWorkers: " + workers);
             }

@@ -56,6 +56,16 @@ class PartialPlanTest {
     }
 
     @Test
+    void newBrokersNeedADeclaredAuthorizerIfTheSourceHidesItsSettings() {
+        TwoKafkaWorld undeclared = createWorld(Map.of("target", "new"));
+        undeclared.estate.source.service = ImitatedService.SERVERLESS;
+        assertThat(listBlockers(undeclared)).singleElement().asString().contains("allow every client everything");
+
+        assertThat(listBlockers(createWorld(Map.of("target", "new", "source", "serverless"))))
+                .isEmpty();
+    }
+
+    @Test
     void aTopicWithARecordAReaderOrOtherPartitionsIsNotAdopted() {
         TwoKafkaWorld world = createWorld(Map.of("managed-by", "terraform"));
         RecordCluster destination = world.estate.destination;
