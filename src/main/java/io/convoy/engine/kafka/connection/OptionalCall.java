@@ -17,7 +17,9 @@ public enum OptionalCall {
     ACLS("DescribeAcls", "ACLs are neither copied nor compared."),
     QUOTAS("DescribeClientQuotas", "Quotas are neither copied nor compared, and MirrorMaker cannot be throttled."),
     USERS("DescribeUserScramCredentials", "SCRAM users are not compared."),
-    PRODUCERS("DescribeProducers", "Producers are seen only by the growth of their topics."),
+    PRODUCERS(
+            "DescribeProducers",
+            "Producers are seen only by the growth of their topics. If MirrorMaker copies from there, records that expire before their copy may go unnoticed."),
     TRANSACTIONS("ListTransactions", "Transactional ids are not seen.");
 
     private final String request;
