@@ -10,10 +10,12 @@ import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.services.ServiceFinder;
 import io.convoy.engine.kafka.sharedcluster.AccessFindings;
 import io.convoy.engine.kafka.twoclusters.SpanningGroups;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.inventory.applications.Application;
+import io.convoy.inventory.model.KafkaService;
 import io.convoy.inventory.model.SourcePart;
 import io.convoy.migration.plan.model.Finding;
 import java.util.ArrayList;
@@ -45,6 +47,7 @@ final class PartFindings {
                     .sorted()
                     .toList();
             checkTopics(staying);
+            checkServices(staying);
             checkGroups(source.listVisibleGroups(), admin.listGroups().keySet());
             applications.forEach(application -> report(
                     Finding.Severity.BLOCKER,
@@ -105,6 +108,25 @@ final class PartFindings {
         return new TopicDefinition(topic, 1, 1, Map.of()).isStreamsTopic()
                 && migration.sourceState().orElseThrow().consumption().groups().stream()
                         .anyMatch(group -> topic.startsWith(group.name() + "-"));
+    }
+
+    /** Kafka does not reveal a service's topics, and the login may not read the settings of those that stay, so the names decide. */
+    private void checkServices(List<String> staying) {
+        ServiceFinder services = new ServiceFinder(migration);
+        for (KafkaService.Kind kind : KafkaService.Kind.values()) {
+            if (!services.listServices(kind).isEmpty()) {
+                report(
+                        Finding.Severity.WARNING,
+                        kind.displayName(),
+                        "It moves, but would start without its state if that is in these topics, which stay",
+                        staying.stream()
+                                .map(name -> new TopicDefinition(name, 1, 1, Map.of("cleanup.policy", "compact")))
+                                .filter(topic -> topic.isServiceTopic()
+                                        && topic.isConnectStateTopic() == (kind == KafkaService.Kind.CONNECT))
+                                .map(TopicDefinition::name),
+                        "Add them to target.topics, or leave the service out of target.groups and target.services.");
+            }
+        }
     }
 
     private void checkGroups(List<GroupState> consumers, Set<String> allNames) {

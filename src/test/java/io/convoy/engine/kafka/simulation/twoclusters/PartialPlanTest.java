@@ -66,6 +66,20 @@ class PartialPlanTest {
     }
 
     @Test
+    void thePlanNamesTheStateThatAMovingServiceWouldLeaveBehind() {
+        TwoKafkaWorld world = createWorld(Map.of("extra-client", "connect"));
+        world.estate.source.createTopic("connect-offsets", 1, 1, Map.of());
+        world.estate.source.createTopic("_schemas", 1, 1, Map.of());
+
+        assertThat(world.createPlan().findings())
+                .extracting(Finding::message)
+                .filteredOn(message -> message.contains("without its state"))
+                .singleElement()
+                .asString()
+                .endsWith(": connect-offsets.");
+    }
+
+    @Test
     void aTopicWithARecordAReaderOrOtherPartitionsIsNotAdopted() {
         TwoKafkaWorld world = createWorld(Map.of("managed-by", "terraform"));
         RecordCluster destination = world.estate.destination;
