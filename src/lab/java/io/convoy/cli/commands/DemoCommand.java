@@ -65,7 +65,7 @@ public final class DemoCommand implements OptionalCommand {
             names = "--data",
             paramLabel = "SIZE",
             description = "Data in the Cassandra cluster, replicas included (default: ${DEFAULT-VALUE}).",
-            defaultValue = "20MiB")
+            defaultValue = "60MiB")
     String data;
 
     @Option(
