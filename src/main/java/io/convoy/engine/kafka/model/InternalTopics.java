@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 /** Recognises the topics that belong to Kafka itself or to its tools. They are never migrated to another cluster. */
 public final class InternalTopics {
 
+    /** Redpanda's audit log. Its brokers write it, but its owner may have to keep the records. */
+    public static final String AUDIT_LOG = "_redpanda.audit_log";
+
     private static final String MIRROR_PATTERN = "heartbeats|mm2.*\\.internal|.*\\.checkpoints\\.internal";
 
     /**

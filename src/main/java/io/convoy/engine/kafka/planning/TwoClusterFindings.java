@@ -203,6 +203,15 @@ final class TwoClusterFindings {
     }
 
     private void checkUnmigratedTopics(KafkaView view) {
+        if (!migration.keepsSource()
+                && view.partitions().stream()
+                        .anyMatch(partition -> partition.id().topic().equals(InternalTopics.AUDIT_LOG))) {
+            addFinding(
+                    Severity.WARNING,
+                    "audit log",
+                    InternalTopics.AUDIT_LOG + " is not moved, and is deleted with the source.",
+                    "Export its records first if you must keep them.");
+        }
         List<String> unmigratedTopics = view.partitions().stream()
                 .map(partition -> partition.id().topic())
                 .distinct()

@@ -91,6 +91,20 @@ class PartialPlanTest {
     }
 
     @Test
+    void thePlanWarnsOfAnAuditLogOnlyIfTheSourceIsDeleted() {
+        assertThat(createWorld(Map.of("source", "redpanda", "select", "whole"))
+                        .createPlan()
+                        .findings())
+                .extracting(Finding::subject)
+                .contains("audit log");
+        assertThat(createWorld(Map.of("source", "redpanda", "select", "groups"))
+                        .createPlan()
+                        .findings())
+                .extracting(Finding::subject)
+                .doesNotContain("audit log");
+    }
+
+    @Test
     void anAmbiguousSelectionIsNotImported() {
         Map.of(
                         "topics:", "has no pattern",
