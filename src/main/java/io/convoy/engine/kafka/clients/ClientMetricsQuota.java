@@ -44,14 +44,17 @@ public final class ClientMetricsQuota {
      * Turns the brokers' per-client request metrics on or off by setting or removing a dummy quota on Convoy's client
      * id. If an administrator has already set a quota for that client id, it enables the metrics just as well and is
      * left unchanged.
+     *
+     * @return whether this call has turned the metrics on
      */
-    void setEnabled(boolean enabled) {
+    boolean setEnabled(boolean enabled) {
         Optional<Double> currentQuota = readCurrentQuota();
         if (enabled && currentQuota.isEmpty()) {
             alterQuota(UNREACHABLE_LIMIT);
         } else if (!enabled && currentQuota.equals(Optional.of(UNREACHABLE_LIMIT))) {
             alterQuota(null);
         }
+        return enabled && currentQuota.isEmpty();
     }
 
     /** Returns whether Convoy's own quota is set. Brokers older than 2.6 cannot have it. */

@@ -7,6 +7,7 @@ import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.KafkaStep.NameClients;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
@@ -19,6 +20,12 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 @Singleton
 public class NameClientsHandler implements StatelessHandler<NameClients> {
 
+    /**
+     * A producer that started just before the brokers counted its request must write before the cutover's first sample. It would otherwise
+     * count as restarted with the new bootstrap servers.
+     */
+    private static final Duration FIRST_WRITE_TIME = Duration.ofSeconds(3);
+
     private final KafkaConnections connections;
 
     public NameClientsHandler(KafkaConnections connections) {
@@ -29,7 +36,9 @@ public class NameClientsHandler implements StatelessHandler<NameClients> {
     public Outcome advance(NameClients step, StepContext context) {
         ClientMetricsQuota quota = connections.getCluster(context.cluster()).withAdmin(ClientMetricsQuota::new);
         try {
-            quota.setEnabled(step.named());
+            if (quota.setEnabled(step.named())) {
+                return Outcome.waiting("The brokers begin to count requests per client id", FIRST_WRITE_TIME);
+            }
         } catch (UnreachableKafkaException e) {
             if (e.getCause() instanceof UnsupportedVersionException) {
                 return Outcome.done(
