@@ -28,7 +28,7 @@ final class DemoProcess {
 
     /** Runs the demo with the archive's launcher. Its home is in {@code target}, where the logs remain after a failure. */
     static String run(UnpackedArchive archive) throws IOException, InterruptedException {
-        ProcessBuilder demo = archive.command("demo");
+        ProcessBuilder demo = archive.command("demo", "--data", "20MiB");
         demo.environment()
                 .put(
                         "CONVOY_HOME",
@@ -50,7 +50,7 @@ final class DemoProcess {
 
     private static Process start(String... options) throws IOException {
         ProcessBuilder demo = ConvoyJvm.createCommand(ConvoyJvm.findJar());
-        demo.command().add("demo");
+        demo.command().addAll(List.of("demo", "--data", "20MiB"));
         demo.command().addAll(List.of(options));
         demo.environment()
                 .put(
