@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -47,6 +48,8 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     private static final Duration WRITE_INTERVAL = Duration.ofMinutes(3);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(20);
 
+    private Optional<PlannedStep> lastForwardStep = Optional.empty();
+
     FaultyCassandraWorld(
             ClusterShape shape, Cluster cluster, InitialData data, long seed, Consumer<HostedRing> platform) {
         super(shape, cluster, data, seed, platform);
@@ -66,16 +69,25 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
         VirtualTime.every(COMPACTION_INTERVAL, () -> simulated.rows.compact(life.pick(simulated.ring.members)));
     }
 
-    private static boolean warnsOfTruncatedRows(Position position, String keyspace, String datacenter) {
-        List<PlannedStep> steps = position.plan().steps();
+    @Override
+    public void assertSafe(Position position) {
+        if (position.direction() == RunState.Direction.FORWARD) {
+            lastForwardStep = Optional.of(position.plan().steps().get(position.step()));
+        }
+        super.assertSafe(position);
+    }
+
+    /** The warning covers the copy's own step, and a rollback that interrupts it. */
+    private boolean warnsOfTruncatedRows(Position position, String keyspace, String datacenter) {
         boolean isRollback = position.direction() == RunState.Direction.BACK;
-        return (isRollback ? steps.stream() : Stream.of(steps.get(position.step())))
+        String warning = isRollback ? "until they have moved back" : "can read its deleted rows again";
+        return (isRollback
+                        ? lastForwardStep.stream()
+                        : Stream.of(position.plan().steps().get(position.step())))
                 .anyMatch(step -> step.apply() instanceof CassandraStep.RebuildDatacenter copy
                         && copy.keyspaces().contains(keyspace)
                         && copy.datacenter().equals(datacenter)
-                        && step.why()
-                                .contains(
-                                        isRollback ? "until they have moved back" : "can read its deleted rows again"));
+                        && step.why().contains(warning));
     }
 
     @Override
