@@ -111,7 +111,29 @@ record ComparisonScopes(
         return scope.afterLosses(
                 covered,
                 isPassShort(unproven) && (!covered.isEmpty() || mayLackFailedWrites()),
-                ReplicaRepair.plan(step, unrepaired, covered.affectWholeRing(), undersized, unproven, snapshot));
+                ReplicaRepair.plan(
+                        step,
+                        unrepaired,
+                        covered.affectWholeRing(),
+                        mayHideMissedDeletions(unrepaired, unproven),
+                        undersized,
+                        unproven,
+                        snapshot));
+    }
+
+    /**
+     * Returns whether a lost node's hints may have held the deletion of a row that only one new replica has. A quorum
+     * without that replica agrees with the old side, so only a repair finds the row. A large cluster cannot afford one.
+     */
+    private boolean mayHideMissedDeletions(OpenLosses losses, UnprovenRanges unproven) {
+        return isPassShort(unproven)
+                && losses.losses().stream()
+                        .anyMatch(loss -> loss.cause() == PossibleLoss.Cause.LOST_STORAGE
+                                && !loss.wasIdle()
+                                && loss.datacenter().equals(step.source()))
+                && SingleReplicaRows.load(context.notes(), step.source())
+                        .describe(step.keyspaces())
+                        .isPresent();
     }
 
     private boolean mayLackFailedWrites() {

@@ -39,14 +39,16 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
             VerifyDatacenter step,
             OpenLosses losses,
             boolean coversWholeRing,
+            boolean repairsAllRanges,
             Set<String> undersizedNodes,
             UnprovenRanges unproven,
             RepairClusterSnapshot snapshot) {
         List<Keyspace> keyspaces = step.keyspaces().stream()
                 .flatMap(name -> snapshot.findKeyspace(name).stream())
                 .toList();
-        Set<String> failedSources =
-                coversWholeRing ? findFailedSources(keyspaces, losses.flow(), unproven, snapshot) : Set.of();
+        Set<String> failedSources = repairsAllRanges
+                ? listSources(losses.flow(), snapshot)
+                : coversWholeRing ? findFailedSources(keyspaces, losses.flow(), unproven, snapshot) : Set.of();
         Set<String> hostIds = snapshot.ring().peersIn(step.datacenter()).stream()
                 .map(Peer::hostId)
                 .filter(hostId -> undersizedNodes.contains(hostId)
@@ -75,12 +77,14 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
         return Optional.of(new ReplicaRepair(hostIds, withSource, Optional.of(shortLived)));
     }
 
+    private static Set<String> listSources(WriteFlow flow, RepairClusterSnapshot snapshot) {
+        return snapshot.ring().peersIn(flow.origin()).stream().map(Peer::hostId).collect(Collectors.toSet());
+    }
+
     /** Old nodes that crash together can leave an acknowledged write on one replica, which a quorum read may leave out. */
     private static Set<String> findFailedSources(
             List<Keyspace> keyspaces, WriteFlow flow, UnprovenRanges unproven, RepairClusterSnapshot snapshot) {
-        Set<String> sources = snapshot.ring().peersIn(flow.origin()).stream()
-                .map(Peer::hostId)
-                .collect(Collectors.toSet());
+        Set<String> sources = listSources(flow, snapshot);
         return keyspaces.stream()
                 .map(keyspace -> unproven.findJointFailures(
                         flow, keyspace.name(), keyspace.replication().replicasIn(flow.origin())))
