@@ -25,7 +25,9 @@ import io.convoy.migration.provision.ProvisionerSelector;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Detects the effects of steps that a restored run of a shared cluster has no record of. Its rollback would leave them
@@ -59,6 +61,15 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
         if (position.completedSteps(GeneralStep.PointOfNoReturn.class).findAny().isEmpty()) {
             differences.addAll(findRetiredBrokers(
                     move.get().source(), "that it runs until the point of no return", view, context));
+            if (position.direction() == RunState.Direction.FORWARD) {
+                // Unlike the finished step, its undo follows amendments.
+                position.plan().steps().stream()
+                        .limit(position.step())
+                        .flatMap(step -> step.undo().step().stream())
+                        .filter(GeneralStep.RetireNodes.class::isInstance)
+                        .map(GeneralStep.RetireNodes.class::cast)
+                        .forEach(undo -> differences.addAll(findRemovedNodes(undo, context)));
+            }
         }
         if (position.direction() == RunState.Direction.FORWARD
                 && position.completedSteps(KafkaStep.JoinBrokers.class)
@@ -123,6 +134,22 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
                         && view.findBroker(id).isEmpty()
                         && view.countReplicasOn(new BrokerId(id)) == 0)
                 .map(id -> new Difference("broker " + id, "empty and down", expected))
+                .toList();
+    }
+
+    /** A node that is merely down suggests a rollback only if none of the others runs either. */
+    private List<Difference> findRemovedNodes(GeneralStep.RetireNodes undo, StepContext context) {
+        Provisioner provisioner = provisioners.provisionerFor(context.cluster());
+        Map<String, ProvisionState> states = new TreeMap<>();
+        undo.nodes().stream()
+                .filter(node -> node.address().isPresent() && !LostNode.isLost(context.notes(), node))
+                .forEach(node ->
+                        states.put(node.name(), provisioner.readState(NodeOrder.of(context.cluster(), undo, node))));
+        boolean isAnyRunning = states.values().stream().anyMatch(ProvisionState.Present.class::isInstance);
+        return states.entrySet().stream()
+                .filter(node -> !isAnyRunning || node.getValue() instanceof ProvisionState.Absent)
+                .map(node ->
+                        new Difference("node " + node.getKey(), "not seen running", "that no rollback has removed it"))
                 .toList();
     }
 
