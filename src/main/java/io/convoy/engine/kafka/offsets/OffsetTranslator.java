@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * <ol>
  * <li>A position waits until every record before it has been copied.
  * <li>A {@link TimestampSearch} finds most positions with one short read from each cluster. A {@link TwinCheck} confirms
- *     those that lag.
+ *     those with a short lag.
  * <li>The others get a {@link BackwardScan} from MirrorMaker's next offset sync. If a killed worker has lost the last
  *     sync, the scan starts at the ends of the completely copied logs.
  * </ol>

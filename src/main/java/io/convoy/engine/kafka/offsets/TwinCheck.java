@@ -10,10 +10,12 @@ import java.util.stream.IntStream;
 /**
  * Checks that a {@link TimestampSearch} has not found the twin of a batch. A producer without idempotence that retries writes
  * the same records and timestamps twice, and only what follows tells the two apart. A position without lag needs no read.
+ *
+ * <p>A candidate that skips records follows an unread record. It is therefore confirmed only if all unread records were seen.
  */
 final class TwinCheck implements LogComparison {
 
-    /** This exceeds the Java producer's default batch of 16 KiB, unless its records are tiny or compress very well. */
+    /** A position with this much lag is left to a {@link BackwardScan}, because a twin may have any length and distance. */
     private static final int RECORDS = 1_000;
 
     private final LogPosition position;
@@ -39,33 +41,42 @@ final class TwinCheck implements LogComparison {
 
     @Override
     public boolean isFinished() {
-        return isCompared || position.offset() >= partition.ends().from();
+        return isCompared || position.offset() >= partition.from().bounds().stable();
     }
 
     @Override
     public LogRange fromRange() {
-        LogRange unread =
-                partition.from().range(position.offset(), partition.ends().from());
-        return new LogRange(unread.partition(), unread.from(), unread.to(), RECORDS);
+        // The copy may have records that MirrorMaker's recorded offset does not show yet.
+        return partition.from().firstRecords(position.offset(), RECORDS);
     }
 
     @Override
     public LogRange toRange() {
-        return partition.isCompacted()
-                ? partition.to().range(candidate.offset() - 1, candidate.offset())
-                : partition.to().firstRecords(candidate.offset(), RECORDS);
+        return partition.to().firstRecords(candidate.offset() - 1, partition.isCompacted() ? 1 : RECORDS);
     }
 
     @Override
     public void compare(List<RecordDigest> from, List<RecordDigest> to) {
         isCompared = true;
-        isRefuted = partition.isCompacted() ? isRepeatedIn(to, from) : !haveSameStart(from, to);
+        // Compacted logs may continue differently.
+        isRefuted = from.size() >= RECORDS
+                || (!to.isEmpty() && hasUnreadTwin(to.get(0), from))
+                || (!partition.isCompacted()
+                        && !haveSameStart(
+                                from.stream()
+                                        .filter(record -> record.offset()
+                                                < partition.ends().from())
+                                        .toList(),
+                                to.stream()
+                                        .filter(record -> record.offset() >= candidate.offset())
+                                        .toList()));
     }
 
-    /** Compacted logs may continue differently, so the twin of the last record that was read is looked for instead. */
-    private static boolean isRepeatedIn(List<RecordDigest> lastRead, List<RecordDigest> unread) {
-        return lastRead.stream()
-                .anyMatch(read -> unread.stream().anyMatch(record -> record.timedContent() == read.timedContent()));
+    /** The neighbour is the record just before the candidate or, if there is none, the first unread one. */
+    private boolean hasUnreadTwin(RecordDigest neighbour, List<RecordDigest> unread) {
+        return unread.stream()
+                .skip(neighbour.offset() < candidate.offset() ? 0 : 1)
+                .anyMatch(record -> record.timedContent() == neighbour.timedContent());
     }
 
     private boolean haveSameStart(List<RecordDigest> from, List<RecordDigest> to) {

@@ -83,6 +83,38 @@ class OffsetTranslatorTest {
     }
 
     @Test
+    void aLongRetriedRunIsNotTakenForItsTwin() {
+        appendWithRetry(3_000, 5_000);
+        logs.copy.end += 5_000;
+
+        checkTranslation(logs, 500, true, true, 0);
+        logs.copy.isCompacted = true;
+        checkTranslation(logs, 500, true, true, 0);
+    }
+
+    @Test
+    void aTwinThatMirrorMakerHasNotRecordedMakesTheGroupWait() {
+        appendWithRetry(200, 500);
+        logs.copy.copied = 200;
+
+        assertThat(logs.translate(200, true)).isEmpty();
+    }
+
+    @Test
+    void aTwinBeforeAnOpenTransactionMakesTheGroupWait() {
+        appendWithRetry(200, 500);
+        logs.copy.end += 500;
+        logs.copy.openTransaction = logs.copy.end++;
+
+        assertThat(logs.translate(150, true)).isEmpty();
+    }
+
+    private void appendWithRetry(int retried, int total) {
+        IntStream.concat(IntStream.range(0, total), IntStream.range(0, retried))
+                .forEach(index -> logs.append(index, index, index));
+    }
+
+    @Test
     void aGroupThatIsAheadOfMirrorMakerWaits() {
         logs.append(1, 1, 1);
         logs.source.end += 5;
@@ -102,14 +134,18 @@ class OffsetTranslatorTest {
     }
 
     @Test
-    void aLongLagIsNotReadUnlessAllItsRecordsAreIdentical() {
+    void aLongLagIsReadOnlyUpToTheNextOffsetSync() {
         for (int index = 0; index < 130_000; index++) {
             logs.append(Math.max(index, 20_000) / 10, 1, 1);
             logs.source.end += index % 2;
+            if (index == 30_100) {
+                logs.sync();
+            }
         }
 
         assertThat(logs.translate(45_000, true)).contains(TranslatedOffset.exact(30_000));
         assertThat(logs.source.recordsRead + logs.copy.recordsRead).isLessThan(4_000);
+        logs.copy.syncs.clear();
         assertThat(logs.translate(15_000, true)).contains(TranslatedOffset.exact(10_000));
     }
 
