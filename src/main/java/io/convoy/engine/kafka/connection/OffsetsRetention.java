@@ -25,7 +25,7 @@ public final class OffsetsRetention {
                     .min()
                     .orElse(DEFAULT_MINUTES);
         } catch (UnreachableKafkaException e) {
-            if (e.isRefusal()) {
+            if (e.isRefusalOfCall()) {
                 return DEFAULT_MINUTES;
             }
             throw e;

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.connection;
 import java.util.Optional;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnknownServerException;
 
 /** Thrown when a Kafka cluster does not respond, or responds that it cannot perform a request now. */
 public class UnreachableKafkaException extends RuntimeException {
@@ -31,9 +32,12 @@ public class UnreachableKafkaException extends RuntimeException {
         return Optional.empty();
     }
 
-    /** Returns whether the cluster accepts the login, but refuses or does not know this call. */
+    /**
+     * Returns whether the cluster accepts the login, but refuses or does not know this call. Callers then go on without the
+     * answer, so a broker's unexpected error, which may be transient, does not count.
+     */
     public boolean isRefusalOfCall() {
-        return isRefusal();
+        return isRefusal() && !(getCause() instanceof UnknownServerException);
     }
 
     /** Returns whether the cluster has answered, and would refuse the request again. */
