@@ -31,6 +31,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  * <li>No group is translated past a copy's own records, and a rollback neither deletes them nor skips their input.
  * </ul>
  *
+ * <p>A release outlives a recreation in either cluster, because the released clients address the topic by name. The mirror's
+ * history has the ids of both sides, and objects to the recreated topic.
+ *
  * @param all whether the producers of all topics have been asked
  * @param services whether Kafka Connect or a schema registry has been asked, which write their own topics
  * @param ofApplications the topics of the released applications; empty until a step has moved applications

@@ -152,6 +152,20 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
         assertThat(at("stop-consumers").listObjections(proof())).containsExactly("topic:orders");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReleasedTopicThatIsRecreatedIsAnObjectionAndKeepsItsCopy(boolean isInSource) {
+        pollAt("follow-groups");
+        TopicOwnership.record(at("follow-groups").position(), notes);
+        assertThat(TopicOwnership.mayClientsUseCopy("orders", notes)).isFalse();
+        TopicOwnership.release(List.of("orders"), notes);
+
+        (isInSource ? source : destination).createTopic("orders", BROKERS).id = "second";
+
+        assertObjections("topic:orders");
+        assertThat(TopicOwnership.mayClientsUseCopy("orders", notes)).isTrue();
+    }
+
     @Test
     void aRecreatedCopyIsAnObjectionAlthoughItGetsNewRecords() {
         pollAt("follow-groups");
