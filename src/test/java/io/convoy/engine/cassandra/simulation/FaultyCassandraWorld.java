@@ -176,6 +176,7 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
 
     @Override
     public Duration longestSkip() {
-        return Duration.ofMinutes(15);
+        // The polls during a repair are not idle: they renew the lease that refuses permits.
+        return Duration.ofMinutes(simulated.repairs.isAnyRunning() ? 10 : 15);
     }
 }

@@ -195,6 +195,10 @@ final class Repairs {
                 .map(Command::keyspace);
     }
 
+    boolean isAnyRunning() {
+        return !running.isEmpty();
+    }
+
     void failDisconnected() {
         fail(command -> !ring.areConnected(command.participants()), "An endpoint died");
     }
