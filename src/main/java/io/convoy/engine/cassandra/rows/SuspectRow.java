@@ -95,7 +95,8 @@ record SuspectRow(
                     token,
                     oldest.signature(),
                     newest,
-                    since,
+                    // A mismatch that the repair has changed says nothing about the row's writers.
+                    wasReconciled() ? now : since,
                     now,
                     1,
                     Optional.empty(),
