@@ -16,6 +16,7 @@ import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.execution.runner.Runner;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.triggers.FiredTrigger;
+import io.convoy.migration.schema.freeze.FreezeReconciler;
 import io.convoy.program.rules.admission.Hold;
 import io.convoy.program.rules.admission.HoldScope;
 import io.convoy.program.rules.windows.OpenTimes;
@@ -38,6 +39,7 @@ public final class SimulatedConvoy {
     private static final Duration LEASE_INTERVAL = Duration.ofMinutes(5);
     private static final Duration SERVERS_LEASE_INTERVAL = Duration.ofSeconds(3);
     private static final Duration SERVERS_OBSERVATION_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration SERVERS_LEFTOVERS_INTERVAL = Duration.ofSeconds(10);
     private static final Duration DRIFT_INTERVAL = Duration.ofHours(1);
     private static final Duration DRIFT_CONFIRMATION_DELAY = Duration.ofSeconds(10);
 
@@ -63,7 +65,10 @@ public final class SimulatedConvoy {
         link.onLostAnswer = () -> VirtualTime.after(SERVERS_LEASE_INTERVAL, this::checkLeases);
         VirtualTime.every(LEASE_INTERVAL, this::checkLeases);
         VirtualTime.every(DRIFT_INTERVAL, this::checkDrift);
-        world.observeOutages(() -> VirtualTime.after(SERVERS_OBSERVATION_INTERVAL, this::observe));
+        world.observeOutages(() -> {
+            VirtualTime.after(SERVERS_LEFTOVERS_INTERVAL, this::checkFreezeLeftovers);
+            VirtualTime.after(SERVERS_OBSERVATION_INTERVAL, this::observe);
+        });
     }
 
     /** Returns a bean of the current process. Callers must not keep it, because a kill replaces it. */
@@ -204,6 +209,15 @@ public final class SimulatedConvoy {
                 if (!kind.listClusters().isEmpty()) {
                     monitor(() -> get(LeaseReconciler.class).reconcile(kind, entry()));
                 }
+            }
+        });
+    }
+
+    private void checkFreezeLeftovers() {
+        execute(() -> {
+            FreezeReconciler reconciler = get(FreezeReconciler.class);
+            if (!reconciler.listClustersWithLeftovers().isEmpty()) {
+                monitor(() -> reconciler.restoreLeftoverNodes(entry()));
             }
         });
     }

@@ -56,7 +56,12 @@ final class ClusterInvariants {
                             + " streams while a job may drop its table");
         }
         if (ring.members.stream().anyMatch(server -> server.isUp && server.attributes.containsValue(false))) {
-            throw Invariant.PROTECTION.violated("useless-permit", "a guardrail refuses the permitted drop");
+            throw Invariant.PROTECTION.violated(
+                    "useless-permit",
+                    "a guardrail refuses the permitted drop on "
+                            + ring.members.stream()
+                                    .filter(server -> server.attributes.containsValue(false))
+                                    .toList() + " at " + VirtualTime.now());
         }
         ring.replicationOf("system_auth").factors().forEach((datacenter, factor) -> {
             if (ring.listMembers(datacenter).size() <= factor / 2) {
