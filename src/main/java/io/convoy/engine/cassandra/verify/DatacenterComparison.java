@@ -113,6 +113,8 @@ final class DatacenterComparison {
         this.downSince = memory.updateDownSince(downNodes);
         if (!downNodes.containsAll(memory.downSince().keySet())) {
             openParts.replaceAll((part, progress) -> progress.withoutFailures());
+            // The node may have come back without its data, which changes how the partitions must be repaired.
+            reconciliation = reconciliation.filter(waiting -> waiting.stage() != Reconciliation.Stage.PREVIEW_SOURCE);
         }
     }
 
