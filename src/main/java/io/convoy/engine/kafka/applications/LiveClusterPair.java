@@ -119,11 +119,17 @@ final class LiveClusterPair implements ClusterPair {
         GroupOffsetMover mover = new GroupOffsetMover(connections);
         try {
             if (context.direction() == Direction.BACK && hasOwnRecords(route)) {
-                return sameForAll(
-                        groups,
-                        GroupMove.Status.MOVED,
+                String detail =
                         "keeps its old offsets and repeats its work, because the rollback discards what clients have written to "
-                                + route.destination());
+                                + route.destination();
+                Map<String, GroupMove> moves = new HashMap<>(sameForAll(groups, GroupMove.Status.MOVED, detail));
+                mover.fillSourceOffsets(route, groups, context)
+                        .forEach((group, move) -> moves.put(
+                                group,
+                                move.status() == GroupMove.Status.MOVED
+                                        ? new GroupMove(move.status(), detail + "; it " + move.detail(), 0)
+                                        : move));
+                return moves;
             }
             return isReturning
                     ? mover.moveToSource(route, groups, context)

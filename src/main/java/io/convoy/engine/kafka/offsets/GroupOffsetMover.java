@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * Gives stopped consumer groups the offsets at which they continue in the other cluster of a MirrorMaker migration. Each
- * method returns a result for every group, and is safe to repeat.
+ * method is safe to repeat. A move or rehearsal returns a result for every group.
  */
 @Singleton
 public final class GroupOffsetMover {
@@ -25,6 +25,15 @@ public final class GroupOffsetMover {
     /** Moves groups back. The caller must know that what they wrote in the destination is not about to be discarded. */
     public Map<String, GroupMove> moveToSource(MirrorRoute route, Set<String> groups, StepContext context) {
         return new GroupTransfer(connections, route, false, context).move(groups);
+    }
+
+    /**
+     * Prepares groups that go back without a translation. A partition in which a group has an offset only in the
+     * destination, because it is new or the source's offset has expired, gets the source's earliest offset. Otherwise
+     * {@code auto.offset.reset} could skip its records. Only changed and refused groups have a result.
+     */
+    public Map<String, GroupMove> fillSourceOffsets(MirrorRoute route, Set<String> groups, StepContext context) {
+        return new GroupTransfer(connections, route, false, context).fillSourceOffsets(groups);
     }
 
     /** Translates the present offsets of groups that may still be running, and commits nothing. */

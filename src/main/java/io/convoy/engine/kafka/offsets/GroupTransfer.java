@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.connection.GroupOffsetAdmin.Group;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveTopicLogs;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
+import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.StepContext;
@@ -102,11 +103,57 @@ final class GroupTransfer {
         return moves;
     }
 
+    /** See {@link GroupOffsetMover#fillSourceOffsets}. A group that runs in the source has chosen its positions. */
+    Map<String, GroupMove> fillSourceOffsets(Set<String> names) {
+        Map<String, Group> leaving = from.read(names, this::refuse);
+        Map<String, Map<PartitionId, OffsetAndMetadata>> commits = new TreeMap<>();
+        to.read(leaving.keySet(), this::refuse).forEach((name, joining) -> {
+            if (!joining.isActive() && !isForeign(name)) {
+                commits.put(name, readMissingStarts(requireNonNull(leaving.get(name)), joining));
+            }
+        });
+        commits.values().removeIf(Map::isEmpty);
+        commits.forEach((name, offsets) -> moves.put(
+                name,
+                new GroupMove(
+                        GroupMove.Status.MOVED,
+                        "starts at the oldest record of "
+                                + MigrationBlocker.abbreviateList(List.copyOf(offsets.keySet()))
+                                + ", where it had no offset in " + toName,
+                        0)));
+        to.commit(commits).forEach(this::refuse);
+        return moves;
+    }
+
+    private Map<PartitionId, OffsetAndMetadata> readMissingStarts(Group leaving, Group joining) {
+        Set<PartitionId> missing = leaving.offsets().keySet().stream()
+                .flatMap(copy ->
+                        route
+                                .findOriginal(copy.topic())
+                                .map(topic -> new PartitionId(topic, copy.partition()))
+                                .stream())
+                .filter(original -> !joining.offsets().containsKey(original))
+                .collect(Collectors.toSet());
+        Map<PartitionId, OffsetAndMetadata> starts = new TreeMap<>();
+        if (!missing.isEmpty()) {
+            new LiveTopicLogs(source)
+                    .openRecords()
+                    .readBounds(missing.stream().map(PartitionId::topic).collect(Collectors.toSet()))
+                    .forEach((partition, bounds) -> starts.put(partition, new OffsetAndMetadata(bounds.start())));
+            starts.keySet().retainAll(missing);
+        }
+        return starts;
+    }
+
+    private boolean isForeign(String group) {
+        return ClientIdentities.findForeign(context.notes())
+                .filter(foreign -> foreign.groups().contains(group))
+                .isPresent();
+    }
+
     /** Returns the result for a group that has already moved, or that cannot move now. */
     private Optional<GroupMove> decideWithoutTranslation(String name, Group leaving, Group joining) {
-        if (ClientIdentities.findForeign(context.notes())
-                .filter(foreign -> foreign.groups().contains(name))
-                .isPresent()) {
+        if (isForeign(name)) {
             return Optional.of(GroupMove.refused("belongs to another tenant in " + route.destination()));
         }
         if (leaving.isActive() && !isWaived(name)) {

@@ -153,8 +153,9 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
                             new LiveTopicLogs(connections.getTopicAdminForSide(context, route.destination())))
                     .listTopicsWithOwnRecords(context.notes());
             if (!written.isEmpty()) {
-                return new Outcome.Done(List.of(fallback + "their results may be in "
-                        + MigrationBlocker.abbreviateList(List.copyOf(written)) + " there"));
+                return new Outcome.Done(List.of(
+                        fallback + "their results may be in " + MigrationBlocker.abbreviateList(List.copyOf(written))
+                                + " there" + fillSourceOffsets(route, groups, context)));
             }
             Map<String, GroupMove> moves = mover.moveToSource(route, groups, context);
             Map<String, String> unmoved = selectDetails(moves, move -> move.status() != Status.MOVED);
@@ -166,7 +167,9 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
             }
             List<String> evidence = new ArrayList<>(describe(moves, move -> move.status() == Status.MOVED));
             if (!unmoved.isEmpty()) {
-                evidence.add(fallback + GroupWaivers.describeGroups(unmoved));
+                evidence.add(fallback
+                        + GroupWaivers.describeGroups(unmoved)
+                        + fillSourceOffsets(route, unmoved.keySet(), context));
             }
             return new Outcome.Done(evidence);
         } catch (UnreachableKafkaException | KafkaException e) {
@@ -174,6 +177,13 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
                     ? Outcome.waiting(String.valueOf(e.getMessage()), step.apart())
                     : new Outcome.Done(List.of(fallback + e.getMessage()));
         }
+    }
+
+    /** Returns what the evidence must add, which is empty if no group lacked an offset. */
+    private String fillSourceOffsets(MirrorRoute route, Set<String> groups, StepContext context) {
+        return describe(mover.fillSourceOffsets(route, groups, context), move -> true).stream()
+                .map("; "::concat)
+                .collect(Collectors.joining());
     }
 
     private static Set<String> selectNames(TranslateGroups step, Stream<String> groups) {
