@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,7 +41,22 @@ final class LeftoverFinder {
             "",
             "Convoy cannot restore settings that the run changed after the backup. Check all nodes and topics for its guardrails, stream limits and replication throttles, and reset them");
 
+    private static final Leftover EXPIRING_OFFSETS = new Leftover(
+            Kind.IN_EFFECT,
+            "",
+            "Convoy no longer renews the offsets of consumer groups that have moved. An idle group may skip records if its offsets expire: let it read, or raise offsets.retention.minutes in the destination. If they have expired already, first reset them to the earliest");
+
     private LeftoverFinder() {}
+
+    /** A restored run may have moved groups after its backup, whatever its position is. */
+    static Optional<Leftover> findExpiringOffsets(Position position, boolean isRestored) {
+        List<PlannedStep> steps = position.plan().steps();
+        return (isRestored ? steps : steps.subList(0, position.step()))
+                .stream()
+                        .filter(step -> step.apply().traits().has(Flag.RELIES_ON_MIRROR))
+                        .findFirst()
+                        .map(step -> EXPIRING_OFFSETS);
+    }
 
     /**
      * Lists what the operator must handle after abandoning a run, such as provisioned nodes and steps that were not

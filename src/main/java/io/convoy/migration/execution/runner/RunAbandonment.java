@@ -19,6 +19,7 @@ import jakarta.transaction.Transactional;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Ends a run (the execution of one cluster's migration plan) at its current step, without a rollback and without
@@ -62,12 +63,16 @@ public class RunAbandonment {
         }
         List<Attempt> attempts = store.listAttempts(id);
         JsonNotes notes = noteStore.open(id);
-        List<Leftover> leftovers = new ArrayList<>(plans.findReadablePlan(run)
-                .map(plan -> Position.of(run, plan))
+        Optional<Position> lastPosition = plans.findReadablePlan(run).map(plan -> Position.of(run, plan));
+        List<Leftover> leftovers = new ArrayList<>(lastPosition
                 .map(position ->
                         LeftoverFinder.listLeftovers(position, attempts, guards.listUnprovenLosses(position, notes)))
                 .orElseGet(() -> LeftoverFinder.listWithoutPlan(attempts)));
-        if (RestoredRecord.awaitsComparison(notes)) {
+        boolean isRestored = RestoredRecord.awaitsComparison(notes);
+        lastPosition
+                .flatMap(position -> LeftoverFinder.findExpiringOffsets(position, isRestored))
+                .ifPresent(leftovers::add);
+        if (isRestored) {
             leftovers.add(LeftoverFinder.FORGOTTEN_LEASES);
         }
         Leftover.saveAll(notes, leftovers);

@@ -36,7 +36,7 @@ final class RecordCluster {
     ImitatedService service = ImitatedService.NONE;
     String clusterId;
 
-    final Duration offsetsRetention;
+    Duration offsetsRetention;
     private long lastId;
 
     RecordCluster(String name, Duration offsetsRetention) {

@@ -28,6 +28,10 @@ import org.apache.kafka.common.acl.AclPermissionType;
 record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
 
     boolean follow(String message) {
+        if (message.contains("no longer renews the offsets")) {
+            protectMovedOffsets();
+            return true;
+        }
         RunService runs = convoy.get(RunService.class);
         boolean hasActed = stopUndeclaredWriters(message);
         for (StepObjection objection : runs.findRequest(runs.find(convoy.id()).orElseThrow())
@@ -64,6 +68,23 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
             case "topic" -> helpTopic(subject, objection, message);
             default -> false;
         };
+    }
+
+    private void protectMovedOffsets() {
+        RecordCluster destination = estate.destination;
+        destination.offsetsRetention = estate.source.offsetsRetention;
+        convoy.get(Trace.class).record("the operator gives the destination the source's offsets retention");
+        for (Client client : estate.clients) {
+            if (client.hasGroup()
+                    && client.readsFrom.contains(destination)
+                    && !client.consumers.containsKey(destination)) {
+                ConsumerGroup group = destination.getOrCreateGroup(client.name);
+                client.reads.stream()
+                        .flatMap(topic -> destination.listLogs(topic).stream())
+                        .filter(log -> !group.commits.containsKey(log.id))
+                        .forEach(log -> group.commit(log.id, log.start));
+            }
+        }
     }
 
     /** The operator finds such a writer only when Convoy says that its topic keeps growing. */
