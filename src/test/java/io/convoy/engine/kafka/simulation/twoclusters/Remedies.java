@@ -1,7 +1,6 @@
 package io.convoy.engine.kafka.simulation.twoclusters;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Sets;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.OperatorRequest;
@@ -32,11 +31,8 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
             protectMovedOffsets();
             return true;
         }
-        RunService runs = convoy.get(RunService.class);
         boolean hasActed = stopUndeclaredWriters(message);
-        for (StepObjection objection : runs.findRequest(runs.find(convoy.id()).orElseThrow())
-                .flatMap(OperatorRequest::objections)
-                .orElse(List.of())) {
+        for (StepObjection objection : listObjections()) {
             if (resolve(objection, message)) {
                 convoy.get(Trace.class)
                         .record("the operator attends to " + objection.name() + ": " + objection.detail());
@@ -47,6 +43,13 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
             convoy.wakeUp();
         }
         return hasActed;
+    }
+
+    private List<StepObjection> listObjections() {
+        RunService runs = convoy.get(RunService.class);
+        return runs.findRequest(runs.find(convoy.id()).orElseThrow())
+                .flatMap(OperatorRequest::objections)
+                .orElse(List.of());
     }
 
     private boolean resolve(StepObjection objection, String message) {
@@ -214,7 +217,14 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
             return waive(objection);
         }
         Position position = convoy.position();
-        Set<String> topics = new TreeSet<>(Sets.filter(estate.acceptedLosses, name -> name.startsWith("topic:")));
+        // The command names only the losses that are still open, and is refused until the operator has accepted them
+        // all.
+        Set<String> topics = new TreeSet<>();
+        listObjections().stream()
+                .filter(StepObjection::isLoss)
+                .map(StepObjection::name)
+                .filter(estate.acceptedLosses::contains)
+                .forEach(topics::add);
         convoy.submit(() -> convoy.get(RunOverrides.class)
                 .overrideStep(
                         convoy.id(),
