@@ -74,6 +74,16 @@ public final class ApplicationGraph {
         return selectWrites(application, topics.sharedDeadLetters()::contains);
     }
 
+    /** Lists the topics whose writers need no stop, and wait for no reader that has yet to move. */
+    Set<String> listWritableTopics(Predicate<ApplicationUse> hasMoved) {
+        Set<String> writable = new TreeSet<>();
+        applications.forEach(application -> writable.addAll(listOutput(application)));
+        writable.removeAll(topics.ordered());
+        select(reader -> (isMirrored || !reader.isWriter()) && !hasMoved.test(reader))
+                .forEach(reader -> writable.removeAll(reader.reads()));
+        return writable;
+    }
+
     /** Lists the topics whose growth shows that the application works. The others also grow while it fails. */
     Set<String> listOutput(ApplicationUse application) {
         return selectWrites(

@@ -160,10 +160,31 @@ final class CutoverPoll {
                 context.notes());
         TopicOwnership.release(
                 released.stream()
-                        .flatMap(application -> application.writes().stream())
+                        .flatMap(application ->
+                                Stream.concat(application.writes().stream(), listAddedWrites(application)))
                         .flatMap(topic -> Stream.of(topic, step.prefix().orElse("") + topic))
                         .toList(),
                 context.notes());
+    }
+
+    /**
+     * Lists the topics that a released writer has declared since its patterns were fixed, and that it can write at once. An
+     * ordered topic, or one whose readers have not moved, still waits for its turn.
+     */
+    private Stream<String> listAddedWrites(ApplicationUse writer) {
+        if (!writer.isWriter() || moveOf(writer).isReturning()) {
+            return Stream.empty();
+        }
+        return declared.stream()
+                .filter(application -> application.name().equals(writer.name()))
+                .map(Application::clients)
+                .filter(current -> !current.equals(patterns.get(writer.name())))
+                .flatMap(current -> graph
+                        .listWritableTopics(reader -> Optional.ofNullable(moves.get(reader.name()))
+                                .filter(ApplicationMove::hasMoved)
+                                .isPresent())
+                        .stream()
+                        .filter(topic -> current.writesTopic(topic) && !current.needsOrder(topic)));
     }
 
     /** Returns what a released application has done in the destination, up to this poll. */

@@ -71,6 +71,24 @@ class MirroredApplicationsTest {
         assertThat(isReleased("logs")).isFalse();
     }
 
+    @Test
+    void aTopicThatAReleasedWriterAddsIsReleasedUnlessItIsOrderedOrReadInTheSource() {
+        rig.ordered = TopicSelection.COMPACTED;
+        rig.move("mail", "orders", OLD, NEW);
+        assertThat(rig.questions()).contains("shop MOVE");
+        clusters.createTopic("clicks", "delete");
+        clusters.createTopic("carts", "compact");
+        clusters.createTopic("logs", "delete");
+        clusters.read(OLD, "archive", "logs");
+
+        rig.declare("shop, writes: [orders, clicks, carts, logs]", MAIL);
+        rig.poll();
+
+        assertThat(List.of("clicks", "carts", "logs"))
+                .filteredOn(this::isReleased)
+                .containsExactly("clicks");
+    }
+
     private boolean isReleased(String topic) {
         return TopicOwnership.loadReleaseFilter(rig.nextContext().notes())
                 .test(new TopicDefinition(topic, 1, 1, Map.of()));
