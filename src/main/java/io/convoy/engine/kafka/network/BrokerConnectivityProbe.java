@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.network;
 
 import io.convoy.common.base.DaemonThreads;
 import io.convoy.common.base.Texts;
+import io.convoy.engine.kafka.acls.AclReader;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
@@ -34,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -78,20 +80,25 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
         List<Host> oldHosts = isRetiring ? List.of() : listHosts(nodes.source(), nodes.sourceNodes());
         List<Host> newHosts = hasJoined ? listHosts(nodes.destination(), nodes.targetNodes()) : List.of();
         if (position.plan().strategy().equals(SharedClusterPlanBuilder.STRATEGY)) {
-            return observeCluster(() -> connections.getTopicAdmin(cluster), concat(oldHosts, newHosts), network);
+            return observeCluster(
+                    () -> connections.getTopicAdmin(cluster),
+                    concat(oldHosts, newHosts),
+                    listExpectedBrokers(position, hasJoined),
+                    network);
         }
         CompletableFuture<Connectivity> sourceCheck = CompletableFuture.supplyAsync(
                 () -> observeCluster(
                         () -> connections.getTopicAdminForSide(
                                 cluster, nodes.source().name()),
                         oldHosts,
+                        List.of(),
                         network),
                 executor);
         Supplier<TopicAndGroupAdmin> destination = () ->
                 connections.getTopicAdminForSide(cluster, nodes.destination().name());
         Connectivity target = ExistingTarget.of(cluster).isPresent()
                 ? observeExistingCluster(destination.get(), nodes.destination().name())
-                : observeCluster(destination, newHosts, network);
+                : observeCluster(destination, newHosts, List.of(), network);
         Connectivity source = sourceCheck.join();
 
         boolean isMirroring = !isRetiring
@@ -160,8 +167,33 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                         ""));
     }
 
+    /** Lists the brokers of a shared cluster that may have replicas, including those that were replaced. */
+    private static List<Integer> listExpectedBrokers(Position position, boolean hasJoined) {
+        List<Integer> retired = position.completedSteps(GeneralStep.RetireNodes.class)
+                .filter(retire -> retire.software().equals(SharedClusterPlanBuilder.SOFTWARE))
+                .flatMap(retire -> retire.nodes().stream())
+                .flatMap(node -> node.number().stream())
+                .toList();
+        return position.allSteps(KafkaStep.MovePartitions.class)
+                .flatMap(move -> (hasJoined ? concat(move.source(), move.destination()) : move.source()).stream())
+                .filter(id -> !retired.contains(id))
+                .toList();
+    }
+
+    /** The snapshot omits the topics that ACLs hide from Convoy, so it cannot show that a missing broker has no replicas. */
+    private static boolean canSeeMissingReplicas(
+            KafkaView view, List<Integer> expectedBrokers, TopicAndGroupAdmin admin) {
+        return expectedBrokers.stream().allMatch(id -> view.findBroker(id).isPresent())
+                || tryRead(() -> admin.withAdmin(AclReader::new).readVisibility(List.of(), Set.of()))
+                        .filter(visibility -> visibility.deniedPatterns().isEmpty())
+                        .isPresent();
+    }
+
     private Connectivity observeCluster(
-            Supplier<TopicAndGroupAdmin> connection, List<Host> hosts, JoinNetworks network) {
+            Supplier<TopicAndGroupAdmin> connection,
+            List<Host> hosts,
+            List<Integer> expectedBrokers,
+            JoinNetworks network) {
         if (hosts.isEmpty()) {
             return Connectivity.HEALTHY;
         }
@@ -221,7 +253,8 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                                                 .readSizes(followers)))
                                 .orElse(List.of())),
                 symptoms,
-                view.isPresent());
+                view.filter(state -> canSeeMissingReplicas(state, expectedBrokers, admin))
+                        .isPresent());
     }
 
     private static <T> Optional<T> tryRead(Supplier<T> read) {
