@@ -79,7 +79,8 @@ final class TrackedReassignment {
     /**
      * Rereads the partitions to which the operations add replicas, and returns those that have changed since the full
      * scan. An operation replaces the whole replica list, so it would drop a replica that was added while the partition
-     * was waiting for its turn.
+     * was waiting for its turn. And a replica that Convoy adds to a list that no scan has stored would later look like a
+     * higher replication factor.
      */
     List<PartitionId> findChangedPartitions(List<ReassignmentOperation> operations, LiveCluster liveCluster) {
         Map<PartitionId, List<BrokerId>> requested = new HashMap<>();
@@ -102,6 +103,7 @@ final class TrackedReassignment {
         return request.withPartitions(current).partitions().stream()
                 .filter(partition -> Optional.ofNullable(requested.get(partition.id()))
                         .filter(replicas -> request.hasOutdatedDecision(partition)
+                                || request.decision().hasUnobservedChange(partition)
                                 || !replicas.containsAll(partition.replicas().existing()))
                         .isPresent())
                 .map(PartitionState::id)

@@ -90,6 +90,18 @@ public record AssignmentDecision(
         return isRecreated(partition) || hasChangedReplicationFactor(partition, lostBrokers);
     }
 
+    /**
+     * Returns whether the partition has lost a replica since the latest planning pass, or gained one outside its target.
+     * Before Kafka 2.8, that may be the only sign of a recreated topic.
+     */
+    public boolean hasUnobservedChange(PartitionState partition) {
+        List<BrokerId> assigned = partition.reportedReplicas().assigned();
+        Set<BrokerId> known = brokersOf(observed, partition);
+        Set<BrokerId> target = brokersOf(to, partition);
+        return !assigned.containsAll(known)
+                || assigned.stream().anyMatch(broker -> !known.contains(broker) && !target.contains(broker));
+    }
+
     private boolean isRecreated(PartitionState partition) {
         String decidedId = topicIds.get(partition.id().topic());
         return decidedId != null

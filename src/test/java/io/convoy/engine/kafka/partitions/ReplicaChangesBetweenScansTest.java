@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** An operator adds a replica to a partition after the last full scan of the cluster. */
+/** An operator changes the replicas of a partition after the last full scan of the cluster. */
 class ReplicaChangesBetweenScansTest {
 
     private static final PartitionId ORDERS = new PartitionId("orders", 0);
@@ -64,6 +64,16 @@ class ReplicaChangesBetweenScansTest {
         reassign(1, 2);
 
         assertThat(reassignment.findChangedPartitions(operations, liveCluster)).containsExactly(ORDERS);
+    }
+
+    @Test
+    void noReplicaIsAddedToAListThatNoScanHasStored() {
+        cluster.kafka().execute(nextOperations());
+        reassign(2);
+        assertThat(reassignment.tryRefresh(STEP, liveCluster, Instant.EPOCH)).isTrue();
+
+        assertThat(reassignment.findChangedPartitions(nextOperations(), liveCluster))
+                .containsExactly(ORDERS);
     }
 
     @Test
