@@ -6,12 +6,14 @@ import io.convoy.engine.kafka.clients.EarlyProducers;
 import io.convoy.engine.kafka.clients.ProducerReader;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveCluster;
+import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -38,10 +40,11 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
     public Outcome advance(CheckPartitions step, StepContext context) {
         LiveCluster liveCluster = connections.getCluster(context.cluster());
         KafkaView view = liveCluster.readState();
-        List<MigrationBlocker> blockers =
-                new ArrayList<>(SharedClusterPlanBuilder.findBlockers(SharedClusterMigration.fromSnapshot(
+        List<MigrationBlocker> blockers = new ArrayList<>(SharedClusterPlanBuilder.findBlockers(
+                SharedClusterMigration.fromSnapshot(
                                 MigrationNodes.of(context.cluster()), view, liveCluster.readQuorum())
-                        .withDetails(connections, context.now())));
+                        .withDetails(connections, context.now()),
+                listEmptyLostNodes(context, view)));
         liveCluster.withAdmin(AclReader::new).readRights().checkSharedCluster(context.cluster()).stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .forEach(finding -> blockers.add(new MigrationBlocker(finding.message(), finding.remedy())));
@@ -55,5 +58,15 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
                         + Plurals.format(view.brokers().size(), "broker"))
                 : new Outcome.Blocked(
                         RunCode.PREFLIGHT_BLOCKED, MigrationBlocker.describeAll(blockers), BLOCKED_POLL_DELAY);
+    }
+
+    private static List<String> listEmptyLostNodes(StepContext context, KafkaView view) {
+        return LostNode.listIn(context.notes()).stream()
+                .filter(lost -> lost.isRecordedIn(context.notes()))
+                .filter(lost -> lost.brokerId()
+                        .filter(id -> view.countReplicasOn(new BrokerId(id)) == 0)
+                        .isPresent())
+                .map(LostNode::name)
+                .toList();
     }
 }

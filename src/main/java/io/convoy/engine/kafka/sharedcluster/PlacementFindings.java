@@ -30,7 +30,7 @@ final class PlacementFindings {
         return findings;
     }
 
-    private static List<Finding> checkDownBrokers(SharedClusterMigration migration) {
+    static List<Finding> checkDownBrokers(SharedClusterMigration migration) {
         return migration.downSourceNodes().isEmpty()
                 ? List.of()
                 : List.of(new Finding(

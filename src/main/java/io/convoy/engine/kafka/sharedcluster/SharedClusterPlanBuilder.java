@@ -72,10 +72,16 @@ public final class SharedClusterPlanBuilder {
     /**
      * Returns the problems that currently prevent the migration. Each has the message and remedy that a plan would show
      * for it.
+     *
+     * @param emptyLostNodes the names of the brokers that were declared lost and have no replicas, which may be down
      */
-    public static List<MigrationBlocker> findBlockers(SharedClusterMigration migration) {
+    public static List<MigrationBlocker> findBlockers(SharedClusterMigration migration, List<String> emptyLostNodes) {
+        List<Finding> settled =
+                migration.downSourceNodes().stream().allMatch(node -> emptyLostNodes.contains(node.name()))
+                        ? PlacementFindings.checkDownBrokers(migration)
+                        : List.of();
         return SharedClusterFindings.of(migration, previewReassignment(migration)).stream()
-                .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
+                .filter(finding -> finding.severity() == Finding.Severity.BLOCKER && !settled.contains(finding))
                 .map(finding -> new MigrationBlocker(finding.message(), finding.remedy()))
                 .toList();
     }

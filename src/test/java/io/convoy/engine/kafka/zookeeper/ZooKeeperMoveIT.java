@@ -196,7 +196,7 @@ class ZooKeeperMoveIT {
         KafkaMetadata metadata = new KafkaMetadata(Mode.ZOOKEEPER, servers, Optional.of(chroot), List.of());
         try (KafkaRig misled =
                 new KafkaRig(SOURCE, DESTINATION, SharedClusterPlanBuilder.STRATEGY, metadata, NEW_SERVERS)) {
-            return SharedClusterPlanBuilder.findBlockers(misled.readMigration()).stream()
+            return SharedClusterPlanBuilder.findBlockers(misled.readMigration(), List.of()).stream()
                     .map(MigrationBlocker::reason)
                     .toList();
         }
