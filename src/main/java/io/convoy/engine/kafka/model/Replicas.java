@@ -67,9 +67,12 @@ public record Replicas(
 
     /** Returns whether a reassignment to exactly these brokers, in any order, is running. */
     public boolean isMovingTo(Collection<BrokerId> brokers) {
-        Set<BrokerId> target = new HashSet<>(assigned);
-        target.removeAll(removing);
-        return isBeingReassigned() && target.equals(Set.copyOf(brokers));
+        return isBeingReassigned() && Set.copyOf(target()).equals(Set.copyOf(brokers));
+    }
+
+    /** Returns the assigned replicas except those that are being removed. */
+    public List<BrokerId> target() {
+        return assigned.stream().filter(broker -> !removing.contains(broker)).toList();
     }
 
     /** Returns the assigned replicas except those that are still being added. */

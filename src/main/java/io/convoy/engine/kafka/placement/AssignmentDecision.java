@@ -80,6 +80,54 @@ public record AssignmentDecision(
                         isReversed);
     }
 
+    /**
+     * Adopts the replication factors of other tools' reassignments that wait for a lost broker. They never end, so the
+     * move replaces them. Each adopted target names a lost broker, which makes the planner choose another of its size.
+     */
+    public AssignmentDecision withRequestedFactors(List<PartitionState> partitions, Set<BrokerId> lostBrokers) {
+        List<PartitionState> stuck = partitions.stream()
+                .filter(partition -> partition.isMovingToLostBroker() && isChangingFactor(partition, lostBrokers))
+                .toList();
+        if (stuck.isEmpty()) {
+            return this;
+        }
+        Map<PartitionId, List<BrokerId>> originals = new TreeMap<>(from.replicas());
+        Map<PartitionId, List<BrokerId>> targets = new TreeMap<>(to.replicas());
+        for (PartitionState partition : stuck) {
+            Replicas replicas = partition.reportedReplicas();
+            originals.put(
+                    partition.id(),
+                    replicas.existing().stream().limit(replicas.target().size()).toList());
+            targets.put(partition.id(), replicas.target());
+        }
+        return new AssignmentDecision(
+                new Assignment(originals), new Assignment(targets), observed, topicIds, isReversed);
+    }
+
+    /** Returns whether the result of the running reassignment would count as a changed replication factor. */
+    private boolean isChangingFactor(PartitionState partition, Set<BrokerId> lostBrokers) {
+        Replicas replicas = partition.reportedReplicas();
+        if (!replicas.assigned().containsAll(replicas.adding())) {
+            // The broker's metadata lags behind the controller's, so the target is incomplete.
+            return false;
+        }
+        if (findReplicationFactor(partition.id()).isEmpty()) {
+            // One that keeps every live replica may be the first phase of a move that a restored run has forgotten.
+            return !lostBrokers.containsAll(replicas.removing())
+                    && replicas.target().size() != replicas.existing().size();
+        }
+        PartitionState result = new PartitionState(
+                partition.id(),
+                Replicas.withoutReassignment(replicas.target(), replicas.leader(), replicas.inSync()),
+                partition.size(),
+                partition.minInSync());
+        // Convoy may be removing a broker that was lost and has returned.
+        Set<BrokerId> lostOrLeaving = new HashSet<>(lostBrokers);
+        lostOrLeaving.addAll(replicas.removing());
+        return !observed.findReplicas(partition.id()).equals(Optional.of(replicas.assigned()))
+                && hasChangedReplicationFactor(result, lostOrLeaving);
+    }
+
     private static Assignment without(Assignment assignment, Collection<PartitionId> partitions) {
         Map<PartitionId, List<BrokerId>> remaining = new TreeMap<>(assignment.replicas());
         partitions.forEach(remaining::remove);

@@ -64,7 +64,12 @@ public record ReassignmentRequest(
     /** Returns the same request without the decisions for recreated topics and changed replication factors. */
     public ReassignmentRequest withoutOutdatedDecisions() {
         return new ReassignmentRequest(
-                partitions, sides, decision.withoutOutdated(partitions, sides.lostBrokers()), options, traffic);
+                partitions,
+                sides,
+                decision.withoutOutdated(partitions, sides.lostBrokers())
+                        .withRequestedFactors(partitions, sides.lostBrokers()),
+                options,
+                traffic);
     }
 
     /**

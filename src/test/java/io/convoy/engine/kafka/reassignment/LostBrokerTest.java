@@ -147,6 +147,39 @@ class LostBrokerTest {
     }
 
     @Test
+    void anOwnersReassignmentToALostBrokerIsReplacedWithItsReplicationFactor() {
+        Optional<BrokerId> leader = Optional.of(new BrokerId(1));
+        Replicas lowering =
+                new Replicas(brokerIds(1, 4, 2, 3), leader, brokerIdSet(1, 2, 3), brokerIdSet(4), brokerIdSet(2, 3));
+        Replicas raising = new Replicas(brokerIds(1, 2, 3, 4), leader, brokerIdSet(1, 2, 3), brokerIdSet(4), Set.of());
+        AssignmentDecision decision = plan(initialRequest(
+                        List.of(ORDERS), new SourceAndDestination(SOURCES, DESTINATIONS)))
+                .decision();
+
+        assertThat(planTwice(lowering, AssignmentDecision.NONE, new BrokerId(4)))
+                .hasSize(2);
+        assertThat(planTwice(lowering, decision, new BrokerId(4))).hasSize(2);
+        assertThat(planTwice(raising, decision, new BrokerId(4))).hasSize(4);
+    }
+
+    @Test
+    void convoysOwnCopyToALostBrokerDoesNotRaiseTheReplicationFactor() {
+        AssignmentDecision decision = plan(initialRequest(
+                        List.of(ORDERS), new SourceAndDestination(SOURCES, DESTINATIONS)))
+                .decision();
+        BrokerId lost = decision.to().findReplicas(ORDERS.id()).orElseThrow().get(0);
+        Replicas copying = new Replicas(
+                brokerIds(lost.value(), 1, 2, 3),
+                Optional.of(new BrokerId(1)),
+                brokerIdSet(1, 2, 3),
+                Set.of(lost),
+                Set.of());
+
+        assertThat(planTwice(copying, decision, lost)).hasSize(3);
+        assertThat(planTwice(copying, AssignmentDecision.NONE, lost)).hasSize(3);
+    }
+
+    @Test
     void aRollbackCancelsACopyToALostBroker() {
         PartitionState stuck = withReplicas(
                 ORDERS,
@@ -195,6 +228,21 @@ class LostBrokerTest {
                 .reversed());
 
         assertThat(back.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSameElementsAs(brokerIds(1, 2, 3));
+    }
+
+    /** Returns the target after a second planning pass, which reads the decision of the first. */
+    private static List<BrokerId> planTwice(Replicas replicas, AssignmentDecision stored, BrokerId lost) {
+        List<Broker> alive = brokersInRacks(11, "a", "b", "c", "a", "b", "c").stream()
+                .filter(broker -> !broker.id().equals(lost))
+                .toList();
+        ReassignmentRequest request =
+                request(List.of(withReplicas(ORDERS, replicas)), SOURCES, alive, Set.of(lost), false);
+        AssignmentDecision decision = stored;
+        for (int pass = 0; pass < 2; pass++) {
+            decision = plan(new ReassignmentRequest(request.partitions(), request.sides(), decision, request.options()))
+                    .decision();
+        }
+        return decision.to().findReplicas(ORDERS.id()).orElseThrow();
     }
 
     private static ReassignmentRequest request(
