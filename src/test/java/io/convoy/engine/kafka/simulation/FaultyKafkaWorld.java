@@ -20,8 +20,10 @@ import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -54,6 +56,7 @@ final class FaultyKafkaWorld implements World {
     private boolean isAtCutover;
     private boolean haveOwnersBeenAsked;
     private final Set<RandomClient> namedProducers = new HashSet<>();
+    private final Map<RandomClient, Integer> restartsBeforeCutover = new HashMap<>();
 
     FaultyKafkaWorld(SharedClusterShape shape, long seed) {
         this.shape = shape;
@@ -174,6 +177,9 @@ final class FaultyKafkaWorld implements World {
     private void followCutover(String message) {
         if (!haveOwnersBeenAsked) {
             haveOwnersBeenAsked = true;
+            clients.all.stream()
+                    .filter(client -> client.isProducer)
+                    .forEach(producer -> restartsBeforeCutover.put(producer, producer.restarts));
             operator.orElseThrow().restartClients(shape.listRestartedEarly(clients), true);
         }
         clients.all.stream()
@@ -186,7 +192,7 @@ final class FaultyKafkaWorld implements World {
                     .restartClients(
                             clients.all.stream()
                                     .filter(client -> client.topic.equals("orders")
-                                            && client.restarts == 0
+                                            && client.restarts == restartsBeforeCutover.getOrDefault(client, 0)
                                             && !namedProducers.contains(client))
                                     .toList(),
                             true);
