@@ -65,8 +65,20 @@ public final class LabCluster {
     public void start() {
         ServerSoftware software = prepareSoftware();
         nodes.forEach(node -> node.start(software));
-        nodes.forEach(node -> node.awaitReady(START_TIMEOUT));
+        nodes.forEach(this::awaitOrStartAgain);
         awaitClusterFormed(nodes.stream().map(LabNode::description).toList());
+    }
+
+    /** On a busy machine, a node can give up before its seed listens, because the lab shortens that wait. */
+    private void awaitOrStartAgain(LabNode node) {
+        try {
+            node.awaitReady(START_TIMEOUT);
+        } catch (LabException e) {
+            if (node.isRunning()) {
+                throw e;
+            }
+            startNode(node);
+        }
     }
 
     private void awaitClusterFormed(List<NodeDescription> startedNodes) {
