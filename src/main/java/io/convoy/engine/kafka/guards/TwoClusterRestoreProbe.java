@@ -52,15 +52,22 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
     @Override
     public List<Difference> findLaterProgress(Position position, StepContext context) {
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElse(null);
+        boolean isIrreversible =
+                position.completedSteps(PointOfNoReturn.class).findAny().isPresent();
         if (run == null
-                || position.completedSteps(PointOfNoReturn.class).findAny().isPresent()) {
+                || (isIrreversible
+                        && position.laterSteps(GeneralStep.RetireNodes.class)
+                                .noneMatch(step -> step.datacenter().equals(run.source())))) {
             return List.of();
         }
         // This read throws unless every partition of the source has a leader.
         Set<PartitionId> partitions =
                 clusters.openSide(context, run.source()).readLogs().keySet();
-        if (position.startedSteps(TwoClusterStep.StartService.class).findAny().isPresent()) {
-            // Kafka Connect may use any topic and group.
+        if (isIrreversible
+                || position.startedSteps(TwoClusterStep.StartService.class)
+                        .findAny()
+                        .isPresent()) {
+            // Every client may have moved, or Kafka Connect may use any topic and group.
             return List.of();
         }
         try {

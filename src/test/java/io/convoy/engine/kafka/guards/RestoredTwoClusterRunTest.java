@@ -43,10 +43,11 @@ class RestoredTwoClusterRunTest {
     }
 
     @Test
-    void theSourceMustAnswerUntilThePointOfNoReturn() {
+    void theSourceMustAnswerUntilItsRetirement() {
         side("dc_old").liveBrokers.clear();
 
         assertThatThrownBy(() -> probe("point-of-no-return")).isInstanceOf(UnreachableKafkaException.class);
+        assertThatThrownBy(() -> probe("quiet-dc_old")).isInstanceOf(UnreachableKafkaException.class);
         assertThat(probe("retire-dc_old")).isEmpty();
     }
 
