@@ -27,7 +27,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Detects the effects of steps that a restored run of a shared cluster has no record of. Its rollback would leave them
@@ -104,15 +106,21 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
 
     /**
      * A move begins by making a new broker the preferred leader. A new topic can have one too, so once the run has recorded its
-     * assignment, only partitions that are on both sides are reported.
+     * assignment, only partitions that are on both sides are reported. The record does not cover a topic that was recreated or
+     * reassigned since.
      */
     private List<Difference> findUnrecordedMoves(KafkaStep.MovePartitions move, KafkaView view, StepContext context) {
         AssignmentDecision decision = decisions.load(context.run());
+        Set<BrokerId> lost = LostNode.listBrokerIds(context.notes()).stream()
+                .map(BrokerId::new)
+                .collect(Collectors.toSet());
         boolean hasBegun = !decision.equals(AssignmentDecision.NONE);
         return view.partitions().stream()
                 .filter(partition -> !partition.id().topic().equals(ProbeTopic.nameFor(context.run())))
                 .filter(partition ->
-                        decision.from().findReplicas(partition.id()).isEmpty())
+                        decision.from().findReplicas(partition.id()).isEmpty()
+                                || decision.isOutdatedFor(partition, lost)
+                                || decision.hasUnobservedChange(partition))
                 .filter(partition -> move.destination()
                         .contains(partition.replicas().assigned().get(0).value()))
                 .filter(partition -> !hasBegun
