@@ -113,7 +113,8 @@ class WebhookRunTest {
 
     private final RecordingRunTriggers triggers = new RecordingRunTriggers();
     private final Deque<Reply> answers = new ArrayDeque<>();
-    private final FakeWebhookReceiver automation = new FakeWebhookReceiver(message -> next());
+    private final FakeWebhookReceiver automation =
+            new FakeWebhookReceiver(message -> message.path().equals("/events") ? Reply.of(200) : next());
     private boolean diesBeforeSettling;
     private boolean asksApplication;
     private RunService runs;

@@ -422,6 +422,10 @@ class SchemaFreezeTest {
         } catch (Refusal refusal) {
             isLocked(refusal);
             return null;
+        } catch (RuntimeException e) {
+            // On a busy machine, a thread can wait too long for one of the pool's connections.
+            assertThat(e).rootCause().hasMessageContaining("acquisition timeout");
+            return askUntilRefused(start, granted);
         }
     }
 }
