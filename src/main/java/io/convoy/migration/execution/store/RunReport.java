@@ -46,14 +46,23 @@ public record RunReport(Run run, List<StepReport> steps) {
             this(planned, status, attempts, Optional.empty());
         }
 
-        /** Returns whether the latest request is no newer than the answer, so that the next poll must tell what remains of it. */
+        /**
+         * Returns whether an answer may have met the latest request, so that the next poll must tell what remains of it.
+         * An answer does not overrule the objections that block a step.
+         */
         public boolean hasUnreadAnswer() {
             if (answeredAt.isEmpty() || attempts.isEmpty()) {
                 return false;
             }
             Attempt latest = attempts.get(attempts.size() - 1);
+            boolean isBlockedByObjections = latest.progress()
+                    .flatMap(Progress::request)
+                    .filter(request -> request.need() == OperatorRequest.Need.CORRECTION
+                            && !request.listObjections().isEmpty())
+                    .isPresent();
             // Every poll that makes a request restarts the time limit.
-            return !latest.setbacks().timeLimitStart(latest.startedAt()).isAfter(answeredAt.get());
+            return !isBlockedByObjections
+                    && !latest.setbacks().timeLimitStart(latest.startedAt()).isAfter(answeredAt.get());
         }
 
         /**

@@ -8,6 +8,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.migration.execution.notes.NetworkFault;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.FailureCounters;
 import io.convoy.migration.execution.run.OperatorRequest;
@@ -100,6 +101,20 @@ class RunExplainerTest {
                 .doesNotContainIgnoringCase("delete");
         assertThat(explain.apply(Optional.empty()).reason()).contains(stored.describeQuestion());
         assertThat(explain.apply(Optional.of(NOW.plusSeconds(1))).keptBy()).isEmpty();
+    }
+
+    @Test
+    void anAnswerDoesNotHideAnObjectionUntilTheNextPoll() {
+        OperatorRequest request = OperatorRequest.ofCorrection(
+                "Copy the topic", List.of(), List.of(StepObjection.loss("topic", "audit", "has no copy")));
+        Attempt attempt = Attempt.begin(WORK.id(), Direction.FORWARD, 1, 0, NOW)
+                .withProgress(Progress.unmeasured("The old copy is needed").withRequest(request), NOW);
+
+        StepReport answered =
+                new StepReport(WORK, StepStatus.UNDER_WAY, List.of(attempt), Optional.of(NOW.plusSeconds(1)));
+
+        assertThat(answered.findRequest(RunState.inProgressAt(0, Direction.FORWARD)))
+                .contains(request);
     }
 
     @Test
