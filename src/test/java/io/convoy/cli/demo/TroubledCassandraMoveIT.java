@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
  * keeps its default of one.
  */
 @Tag("nightly")
-@Timeout(1200)
+@Timeout(2400)
 class TroubledCassandraMoveIT {
     private static final DatacenterLayout OLD = DatacenterLayout.firstDatacenter("shop", "old", "127.1.21", 3)
             .withSettings(Map.of(

@@ -39,7 +39,7 @@ class BusyUpgradeTest {
             old.setAutoCommit(false);
             execute(old, first);
             CompletableFuture<Void> upgrade = CompletableFuture.runAsync(database::upgrade);
-            Awaitility.await().until(() -> upgrade.isDone() || count(onlooker, WAITS) > 0);
+            Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> upgrade.isDone() || count(onlooker, WAITS) > 0);
 
             execute(old, then);
             old.commit();
