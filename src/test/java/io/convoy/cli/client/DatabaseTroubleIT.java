@@ -207,8 +207,11 @@ class DatabaseTroubleIT {
             statement.execute("alter role convoy login");
         }
 
-        awaitThat("answered again", () -> given().get(poll).statusCode() != 503);
-        given().get(poll).then().statusCode(423);
+        // A later poll may still get one of the pool's terminated connections.
+        int firstAnswer = await("answered again")
+                .atMost(Duration.ofMinutes(3))
+                .until(() -> given().get(poll).statusCode(), status -> status != 503);
+        assertThat(firstAnswer).isEqualTo(423);
     }
 
     /** Once more where it went away again, or has lasted for a minute. */

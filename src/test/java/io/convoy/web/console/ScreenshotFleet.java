@@ -54,8 +54,9 @@ final class ScreenshotFleet implements AutoCloseable {
 
     /** Returns the path of each page, keyed by the name of its screenshot. */
     Map<String, String> pages() {
-        RunSummary moving = findRun(MigrationState.MOVING);
-        RunSummary moved = findRun(MigrationState.MOVED);
+        RunSummary asking = awaitRun(MigrationState.WAITING_FOR_PERSON);
+        RunSummary moving = awaitRun(MigrationState.MOVING);
+        RunSummary moved = awaitRun(MigrationState.MOVED);
         String inReview = client.getItems("/clusters?planState=IN_REVIEW", ClusterSummary.class)
                 .get(0)
                 .name();
@@ -69,8 +70,7 @@ final class ScreenshotFleet implements AutoCloseable {
         pages.put("target", "/ui/clusters/" + inReview + "/target");
         pages.put("runs", "/ui/runs");
         pages.put("run", "/ui/runs/" + moving.id());
-        pages.put(
-                "gate", "/ui/runs/" + findRun(MigrationState.WAITING_FOR_PERSON).id());
+        pages.put("gate", "/ui/runs/" + asking.id());
         pages.put("program", "/ui/program");
         pages.put("wave", "/ui/waves/" + moving.wave());
         pages.put("costs", "/ui/program/change/costs");
@@ -91,14 +91,23 @@ final class ScreenshotFleet implements AutoCloseable {
         return pages;
     }
 
+    /** Waits for a run in the state. The sandbox is ready before its runs have been polled and have asked their questions. */
+    private RunSummary awaitRun(MigrationState state) {
+        return await("a run that is " + state)
+                .atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> findRun(state), Optional::isPresent)
+                .orElseThrow();
+    }
+
     /** Finds a run in the state, preferably one that copies data. */
-    private RunSummary findRun(MigrationState state) {
+    private Optional<RunSummary> findRun(MigrationState state) {
         return client.getItems("/runs", RunSummary.class).stream()
                 .filter(run -> run.migrationState() == state)
                 .max(Comparator.comparing(run -> run.position()
                         .filter(position -> COPY_PHASES.contains(position.phase()))
-                        .isPresent()))
-                .orElseThrow(() -> new AssertionError("No run is " + state));
+                        .isPresent()));
     }
 
     @Override
