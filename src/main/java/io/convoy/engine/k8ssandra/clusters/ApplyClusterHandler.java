@@ -10,7 +10,10 @@ import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
+import io.convoy.engine.k8ssandra.model.SecretMask;
+import io.convoy.engine.k8ssandra.planning.ManifestSecrets;
 import io.convoy.engine.k8ssandra.planning.PodSeeds;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
@@ -35,6 +38,7 @@ import java.util.stream.Collectors;
 final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyClusterHandler.AppliedManifest> {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final KubernetesClients kubernetesClients;
 
@@ -67,12 +71,21 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
                                 + ". Roll back, choose another 'resource' in target.access.kubernetes.datacenters, and plan again");
             }
             if (existing.isEmpty() || memory.get().isEmpty()) {
-                side.api()
-                        .apply(
-                                ResourceKind.K8SSANDRA_CLUSTER,
-                                sides.sourceIfAny()
-                                        .map(source -> PodSeeds.refresh(manifest, context.cluster(), source))
-                                        .orElse(manifest));
+                Resource resolved = sides.sourceIfAny()
+                        .map(source -> PodSeeds.refresh(
+                                ManifestSecrets.resolve(manifest, context.cluster(), source),
+                                context.cluster(),
+                                source))
+                        .orElse(manifest);
+                List<String> missing = SecretMask.listMaskedPaths(resolved);
+                if (!missing.isEmpty()) {
+                    return new Outcome.Blocked(
+                            RunCode.PREFLIGHT_BLOCKED,
+                            "The old resource or the template no longer has the secrets that the plan masks in "
+                                    + String.join(", ", missing) + ". Undo that change, or roll back and plan again",
+                            BLOCKED_POLL_INTERVAL);
+                }
+                side.api().apply(ResourceKind.K8SSANDRA_CLUSTER, resolved);
                 memory.set(new AppliedManifest(context.now()));
                 return Outcome.waiting("The K8ssandraCluster " + manifest.name() + " was applied", POLL_INTERVAL);
             }

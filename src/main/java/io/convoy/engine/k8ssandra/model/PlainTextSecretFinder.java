@@ -2,9 +2,9 @@ package io.convoy.engine.k8ssandra.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds plain-text secrets in a Kubernetes resource, judging by the names of their keys. */
 public final class PlainTextSecretFinder {
@@ -13,10 +13,11 @@ public final class PlainTextSecretFinder {
     private static final Pattern HARMLESS_KEY =
             Pattern.compile("(?i).*(num_tokens|initial_token|serviceAccountToken)$");
 
-    /** Matches an assignment of a secret, and a URL with a password. A value that starts with $ is a reference. */
-    private static final Pattern SECRET_IN_TEXT = Pattern.compile(
-            "(?i)(password|passwd|passphrase|client_secret|(secret|access|api|license)[_-]?key|(?<!initial_|serviceAccount)token)"
-                    + "[\"']? *[=:] *[\"']?[^\\s\"'$]|://[^\\s/:@]*:[^\\s/@$][^\\s/@]*@");
+    /** Matches what precedes the secret in an assignment or a URL. A value that starts with $ is a reference. */
+    private static final Pattern SECRET_IN_TEXT =
+            Pattern.compile("(?i)(password|passwd|passphrase|(store|key|[._])pass|[._](pwd|secret)|clientSecret|"
+                    + "(secret|access|api|license)[_-]?key|(?<!initial_|serviceAccount)token)"
+                    + "[\"']? *[=:] *[\"']?(?=[^\\s\"'$])|://[^\\s/:@]*:(?=[^\\s/@$][^\\s/@]*@)");
 
     private PlainTextSecretFinder() {}
 
@@ -35,24 +36,28 @@ public final class PlainTextSecretFinder {
      * K8ssandraCluster does not use it, because it would block plans that were approved under an earlier release.
      */
     public static List<String> findSuspectPaths(Resource resource) {
-        return Stream.concat(findPaths(resource).stream(), searchTexts("", resource.tree()))
+        return ResourceField.listAll(resource).stream()
+                .filter(field -> findSecretStart(field).isPresent())
+                .map(ResourceField::path)
                 .distinct()
                 .toList();
     }
 
-    private static Stream<String> searchTexts(String path, Object value) {
-        if (value instanceof List<?> items) {
-            return items.stream().flatMap(item -> searchTexts(path, item));
+    /** Returns the index in the field's text at which its first secret begins. */
+    static OptionalInt findSecretStart(ResourceField field) {
+        if (field.value() instanceof Boolean || field.text().isEmpty()) {
+            return OptionalInt.empty();
         }
-        if (value instanceof Map<?, ?> fields) {
-            return fields.entrySet().stream().flatMap(field -> {
-                Object name = field.getKey().equals("value") ? fields.get("name") : field.getKey();
-                return searchTexts(
-                        (path.isEmpty() ? "" : path + ".") + field.getKey(),
-                        field.getValue() instanceof String text ? name + "=" + text : field.getValue());
-            });
+        if (isSecretKey(field.name())) {
+            return OptionalInt.of(0);
         }
-        return value instanceof String text && SECRET_IN_TEXT.matcher(text).find() ? Stream.of(path) : Stream.empty();
+        String prefix = field.name() + "=";
+        Matcher secret = SECRET_IN_TEXT.matcher(prefix + field.text());
+        return secret.find() ? OptionalInt.of(Math.max(0, secret.end() - prefix.length())) : OptionalInt.empty();
+    }
+
+    private static boolean isSecretKey(String key) {
+        return SECRET_KEY.matcher(key).matches() && !HARMLESS_KEY.matcher(key).matches();
     }
 
     private static void collectPaths(String path, Resource section, List<String> paths) {
@@ -61,15 +66,14 @@ public final class PlainTextSecretFinder {
             if (value instanceof List<?>) {
                 section.listAt(key).forEach(item -> collectPaths(keyPath, item, paths));
             } else if (section.textAt(key).isPresent()) {
-                boolean hasSecretKey = SECRET_KEY.matcher(key).matches()
-                        && !HARMLESS_KEY.matcher(key).matches();
+
                 // A container's environment variable has the form {name: ..., value: ...}, so its "name" field, not the
                 // key, shows whether the value is a secret.
                 boolean isSecretVariable = key.equals("value")
                         && section.textAt("name")
                                 .filter(name -> SECRET_KEY.matcher(name).matches())
                                 .isPresent();
-                if ((hasSecretKey && value instanceof String) || isSecretVariable) {
+                if ((isSecretKey(key) && value instanceof String) || isSecretVariable) {
                     paths.add(keyPath);
                 }
             } else {

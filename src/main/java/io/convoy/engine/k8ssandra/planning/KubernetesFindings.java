@@ -261,8 +261,7 @@ final class KubernetesFindings {
         if (!plainTextSecrets.isEmpty()) {
             addBlocker(
                     "secrets",
-                    "The K8ssandraCluster has secrets in plain text: " + String.join(", ", plainTextSecrets)
-                            + ". They would stand in this plan.",
+                    "The K8ssandraCluster has secrets in plain text: " + String.join(", ", plainTextSecrets) + ".",
                     "Move them to Kubernetes secrets, or leave them out with the template of target.access.kubernetes"
                             + " and set them yourself.");
         }

@@ -8,6 +8,7 @@ import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceDiff;
+import io.convoy.engine.k8ssandra.model.SecretMask;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.DatacenterSnapshot;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KubernetesAccess;
@@ -158,10 +159,14 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
 
     /**
      * Builds the new K8ssandraCluster resource. The result is empty if the source resource could not be read or lacks a
-     * datacenter that is to be replaced.
+     * datacenter that is to be replaced. Its secrets are not masked.
      */
     Optional<Resource> manifest() {
-        return sourceCluster()
+        return sourceCluster().flatMap(this::deriveManifest);
+    }
+
+    Optional<Resource> deriveManifest(K8ssandraCluster oldCluster) {
+        return Optional.of(oldCluster)
                 .filter(source -> sourceDatacenterNames().stream()
                         .allMatch(name -> source.findDatacenter(name).isPresent()))
                 .map(source -> new ClusterManifestBuilder(source, pairReplacements(source), targetAccess())
@@ -179,7 +184,8 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
     List<String> manifestChanges() {
         return manifest()
                 .map(manifest -> ResourceDiff.listDifferences(
-                        sourceCluster().orElseThrow().resource().childAt("spec"), manifest.childAt("spec")))
+                        SecretMask.mask(sourceCluster().orElseThrow().resource().childAt("spec")),
+                        SecretMask.mask(manifest.childAt("spec"))))
                 .orElse(List.of());
     }
 }

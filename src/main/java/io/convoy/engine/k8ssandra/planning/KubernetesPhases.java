@@ -6,6 +6,7 @@ import io.convoy.engine.k8ssandra.model.InstalledOperator;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
+import io.convoy.engine.k8ssandra.model.SecretMask;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.DatacenterSnapshot;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.KubernetesAccess;
@@ -329,7 +330,11 @@ final class KubernetesPhases {
                         "apply-" + name,
                         "Create the K8ssandraCluster " + name + " with " + Plurals.format(nodeCount, "node"),
                         new ApplyCluster(
-                                migration.manifest().map(Resource::tree).orElse(java.util.Map.of()),
+                                migration
+                                        .manifest()
+                                        .map(SecretMask::mask)
+                                        .map(Resource::tree)
+                                        .orElse(java.util.Map.of()),
                                 migration.manifestChanges()),
                         DURATION_PER_POD.multipliedBy(nodeCount))
                 .withReason("Its nodes find the old ones by additionalSeeds and join their ring. It names the old"

@@ -83,13 +83,12 @@ final class MachineSourceChecks {
                         tool,
                         "The operator would create its keyspace during the move, and creates no role until the old datacenters are detached.",
                         "Leave it out of " + TEMPLATE + ", and add it after the move."));
-        List<String> secrets = PlainTextSecretFinder.findSuspectPaths(spec);
+        List<String> secrets = PlainTextSecretFinder.findSuspectPaths(cluster.resource());
         if (!secrets.isEmpty()) {
             addBlocker(
                     "secrets",
-                    "The template has secrets in plain text: " + String.join(", ", secrets)
-                            + ". They stand in this plan.",
-                    "Change them, and keep them in Kubernetes secrets.");
+                    "The template has secrets in plain text: " + String.join(", ", secrets) + ".",
+                    "Keep them in Kubernetes secrets.");
         }
         cluster.datacenters().forEach(this::checkDatacenter);
     }

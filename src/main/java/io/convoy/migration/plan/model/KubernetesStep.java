@@ -214,7 +214,7 @@ public sealed interface KubernetesStep extends Step {
     /**
      * Applies the manifest of the new K8ssandraCluster and waits until its operator reports it as ready.
      *
-     * @param manifest the complete resource
+     * @param manifest the complete resource, with its plain-text secrets masked
      * @param changes the differences between its {@code spec} and the old one's, one line each
      */
     record ApplyCluster(Map<String, Object> manifest, List<String> changes) implements KubernetesStep {

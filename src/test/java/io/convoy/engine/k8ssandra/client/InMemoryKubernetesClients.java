@@ -69,11 +69,15 @@ public final class InMemoryKubernetesClients implements KubernetesClients {
     }
 
     public static StepContext stepContext() {
+        return stepContext(orders());
+    }
+
+    public static StepContext stepContext(Cluster cluster) {
         return new StepContext(
                 new RunId(new UUID(0, 1)),
                 new StepId("010-a"),
                 RunState.Direction.FORWARD,
-                orders(),
+                cluster,
                 1,
                 Instant.EPOCH,
                 Instant.EPOCH,

@@ -195,6 +195,18 @@ class FromMachinesPlanningTest {
                 .isEqualTo(Resource.EMPTY);
     }
 
+    @Test
+    void aSecretInTheTemplateBlocksThePlanAndIsMasked() {
+        for (String template : List.of(
+                "spec: {cassandra: {cdc: {sslKeystorePassword: hunter2}}}",
+                "metadata: {annotations: {hook: 'https://a:hunter2@127.0.0.1'}}")) {
+            assertThat(listFindings(template)).contains("BLOCKER secrets");
+            assertThat(KubernetesPhases.of(read(template)).toString())
+                    .contains("masked by Convoy")
+                    .doesNotContain("hunter2");
+        }
+    }
+
     private ChangePlan plan() {
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
                 .buildPlan(

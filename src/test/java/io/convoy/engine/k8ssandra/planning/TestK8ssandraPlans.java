@@ -5,7 +5,6 @@ import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.k8ssandra.client.InMemoryKubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
-import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlatformPhases;
@@ -21,10 +20,14 @@ public final class TestK8ssandraPlans {
 
     private TestK8ssandraPlans() {}
 
+    private static PlatformPhases planPhases(KubernetesClients clients, Cluster cluster) {
+        return KubernetesPhases.of(new KubernetesStateReader(clients, FakeRingReader.UNREACHABLE)
+                .readMigration(cluster, K8ssandraPlanner.loadTemplate(cluster)));
+    }
+
     /** Returns the Kubernetes steps of this kind that the cluster's plan has, including those that undo others. */
     public static <S extends Step> List<S> listSteps(KubernetesClients clients, Cluster cluster, Class<S> kind) {
-        PlatformPhases phases = KubernetesPhases.of(
-                new KubernetesStateReader(clients, FakeRingReader.UNREACHABLE).readMigration(cluster, Resource.EMPTY));
+        PlatformPhases phases = planPhases(clients, cluster);
         List<StepDraft> pauses = new TreeMap<>(phases.beforeDecommissionSteps())
                 .values().stream().flatMap(List::stream).toList();
         List<StepDraft> drafts = Stream.of(
@@ -48,10 +51,11 @@ public final class TestK8ssandraPlans {
     }
 
     public static ChangePlan plan(Cluster orders, Topology ring) {
-        KubernetesMigration migration = new KubernetesStateReader(
-                        new InMemoryKubernetesClients(), FakeRingReader.UNREACHABLE)
-                .readMigration(orders, Resource.EMPTY);
+        return plan(new InMemoryKubernetesClients(), orders, ring);
+    }
+
+    public static ChangePlan plan(KubernetesClients clients, Cluster orders, Topology ring) {
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
-                .buildPlan("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(migration));
+                .buildPlan("k8ssandra", orders, Optional.of(ring), planPhases(clients, orders));
     }
 }
