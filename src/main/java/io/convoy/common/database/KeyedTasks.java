@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jboss.logging.Logger.Level;
@@ -31,6 +32,7 @@ public final class KeyedTasks<K> {
 
     private final String description;
     private final Executor executor;
+    private final BooleanSupplier isStopping;
     private final Consumer<DatabaseFailure> databaseFailureListener;
     private final Map<K, CompletableFuture<Void>> runningTasks = new ConcurrentHashMap<>();
     private final Map<K, Long> lastLoggedNanos = new ConcurrentHashMap<>();
@@ -41,6 +43,16 @@ public final class KeyedTasks<K> {
      * @param description names the task in log messages, where the key is appended to it
      */
     public KeyedTasks(String description, Executor executor, Consumer<DatabaseFailure> databaseFailureListener) {
+        this(description, executor, databaseFailureListener, () -> false);
+    }
+
+    /** Creates a group whose tasks may outlive the database. Their failures are not reported while the server stops. */
+    KeyedTasks(
+            String description,
+            Executor executor,
+            Consumer<DatabaseFailure> databaseFailureListener,
+            BooleanSupplier isStopping) {
+        this.isStopping = isStopping;
         this.description = description;
         this.executor = executor;
         this.databaseFailureListener = databaseFailureListener;
@@ -95,7 +107,11 @@ public final class KeyedTasks<K> {
             task.run();
             lastLoggedNanos.remove(key);
         } catch (RuntimeException e) {
-            DatabaseFailure.findIn(e).ifPresentOrElse(databaseFailureListener, () -> logFailure(key, e));
+            if (isStopping.getAsBoolean()) {
+                LOG.debugf(e, "%s %s was cut off by the shutdown", description, key);
+            } else {
+                DatabaseFailure.findIn(e).ifPresentOrElse(databaseFailureListener, () -> logFailure(key, e));
+            }
         } finally {
             markFinished(key, completion);
         }

@@ -1,7 +1,9 @@
 package io.convoy.common.database;
 
+import io.quarkus.runtime.ShutdownEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
 import java.util.concurrent.ExecutorService;
 
 /**
@@ -13,6 +15,7 @@ public class KeyedTasksFactory {
 
     private final ExecutorService executor;
     private final Event<DatabaseFailure> failureEvents;
+    private volatile boolean isStopping;
 
     KeyedTasksFactory(ExecutorService executor, Event<DatabaseFailure> failureEvents) {
         this.executor = executor;
@@ -25,6 +28,10 @@ public class KeyedTasksFactory {
      * @param description names the task in log messages, where the key is appended to it
      */
     public <K> KeyedTasks<K> create(String description) {
-        return new KeyedTasks<>(description, executor, failureEvents::fire);
+        return new KeyedTasks<>(description, executor, failureEvents::fire, () -> isStopping);
+    }
+
+    void onShutdown(@Observes ShutdownEvent event) {
+        isStopping = true;
     }
 }

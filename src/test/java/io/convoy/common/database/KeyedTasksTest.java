@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +93,20 @@ class KeyedTasksTest {
 
         assertThat(full.submitOrJoin("orders", this::hang)).isDone();
         assertThat(full.runningKeys()).isEmpty();
+    }
+
+    @Test
+    void aTaskThatTheShutdownCutsOffIsNotReported() throws Exception {
+        AtomicBoolean isStopping = new AtomicBoolean();
+        KeyedTasks<String> probes = new KeyedTasks<>("Probing", threads, troubles::add, isStopping::get);
+
+        ended(probes.submitOrJoin("orders", () -> {
+            isStopping.set(true);
+            throw new IllegalStateException(new SQLException("The connection is closed", "08003"));
+        }));
+
+        assertThat(troubles).isEmpty();
+        assertThat(probes.runningKeys()).isEmpty();
     }
 
     private void hang() {

@@ -51,6 +51,10 @@ class AdmissionNotifier {
         try {
             event.fire(new AdmissionDue());
         } catch (RuntimeException e) {
+            if (thread.isShutdown()) {
+                LOG.debug("Admission was cut off by the shutdown", e);
+                return;
+            }
             DatabaseFailure.findIn(e)
                     .ifPresentOrElse(
                             outages::recordFailure,
