@@ -54,11 +54,17 @@ public final class BrokerCordon {
      * A value in a broker's own configuration file stays.
      */
     public void uncordonBrokers(Collection<BrokerId> brokers) {
-        readCordonSettings(brokers).forEach((broker, entry) -> {
-            if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG) {
-                tryAlterSetting(broker, new AlterConfigOp(new ConfigEntry(KEY, ""), OpType.DELETE));
-            }
-        });
+        listCordoned(brokers)
+                .forEach(broker -> tryAlterSetting(broker, new AlterConfigOp(new ConfigEntry(KEY, ""), OpType.DELETE)));
+    }
+
+    /** Lists those of the live brokers that have a dynamic {@code cordoned.log.dirs} setting. */
+    public List<BrokerId> listCordoned(Collection<BrokerId> brokers) {
+        return readCordonSettings(brokers).entrySet().stream()
+                .filter(setting -> setting.getValue().source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.network;
 
 import io.convoy.common.base.NeedsNoProof;
+import io.convoy.engine.kafka.connection.BrokerCordon;
 import io.convoy.engine.kafka.connection.KafkaAccessException;
 import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.connection.KafkaConnections;
@@ -26,9 +27,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
 /** Writes one record to a partition of each broker, and waits until the other brokers have it on their disks. */
@@ -71,7 +74,7 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
                 .map(BrokerId::new)
                 .toList());
         boolean isWaived = StepObjections.isWaived(context, WAIVER.name());
-        Optional<Outcome> obstacle = isWaived ? Optional.empty() : findObstacle(planned, configurations, context);
+        Optional<Outcome> obstacle = isWaived ? Optional.empty() : findObstacle(step, planned, configurations, context);
         if (obstacle.isPresent()) {
             return obstacle.get();
         }
@@ -87,7 +90,10 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
     }
 
     private Optional<Outcome> findObstacle(
-            List<PlannedBroker> planned, Map<BrokerId, BrokerConfiguration> configurations, StepContext context) {
+            ProveReplication step,
+            List<PlannedBroker> planned,
+            Map<BrokerId, BrokerConfiguration> configurations,
+            StepContext context) {
         if (configurations.values().stream().anyMatch(broker -> broker.find("delete.topic.enable")
                 .filter("false"::equalsIgnoreCase)
                 .isPresent())) {
@@ -102,6 +108,11 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
                         context,
                         "Convoy cannot create its probe topic. Allow Create, Write and Delete for the prefix convoy-probe-. "
                                 + e.getMessage());
+            }
+            if (e.getCause() instanceof InvalidReplicaAssignmentException
+                    && uncordonNewBrokers(step, configurations.keySet(), context)) {
+                return Optional.of(Outcome.waiting(
+                        "Convoy removes cordoned.log.dirs from the new brokers", BLOCKED_POLL_INTERVAL));
             }
             throw e;
         }
@@ -118,6 +129,17 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
             return Optional.of(Outcome.waiting("The brokers copy Convoy's probe records", POLL_INTERVAL));
         }
         return problem.flatMap(text -> object(context, "No partition moves yet: " + text));
+    }
+
+    /** A rollback cordons the new brokers, and Kafka keeps that for their ids after their deletion. Returns whether any was cordoned. */
+    private boolean uncordonNewBrokers(ProveReplication step, Set<BrokerId> liveBrokers, StepContext context) {
+        BrokerCordon cordon = connections.getCluster(context.cluster()).withAdmin(BrokerCordon::new);
+        List<BrokerId> cordoned = cordon.listCordoned(step.destination().stream()
+                .map(broker -> new BrokerId(broker.id()))
+                .filter(liveBrokers::contains)
+                .toList());
+        cordon.uncordonBrokers(cordoned);
+        return !cordoned.isEmpty();
     }
 
     /** Writes the records that are still missing, and describes why the copies cannot be judged yet. */
