@@ -1,23 +1,20 @@
 package io.convoy.engine.kafka.brokers;
 
-import io.convoy.engine.kafka.clients.ClientMetricsQuota;
+import io.convoy.engine.kafka.brokers.StepEffect.Signs;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveCluster;
-import io.convoy.engine.kafka.model.BrokerId;
-import io.convoy.engine.kafka.model.KafkaView;
-import io.convoy.engine.kafka.network.ProbeTopic;
 import io.convoy.engine.kafka.partitions.AssignmentDecisions;
-import io.convoy.engine.kafka.placement.AssignmentDecision;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.RestoreProbe;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
@@ -27,13 +24,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Detects the effects of steps that a restored run of a shared cluster has no record of. Its rollback would leave them
- * behind, and its move would take the extra replicas of a moving partition for the topic's replication factor.
+ * Compares a restored run of a shared cluster with the {@link StepEffect} of each step, and with its recorded assignment. The
+ * run would otherwise leave forgotten changes behind, rely on undone ones, or take the extra replicas of a moving partition for
+ * the topic's replication factor. Voters and running reassignments are compared by {@link KafkaChangeProbe}.
  */
 @Singleton
 final class SharedClusterRestoreProbe implements RestoreProbe {
@@ -57,92 +54,83 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
             return List.of();
         }
         LiveCluster cluster = connections.getCluster(context.cluster());
-        KafkaView view = cluster.readState();
+        ClusterSigns signs =
+                new ClusterSigns(cluster, cluster.readState(), move.get(), decisions.load(context.run()), context);
 
-        List<Difference> differences = new ArrayList<>(findUnrecordedMoves(move.get(), view, context));
-        if (position.completedSteps(GeneralStep.PointOfNoReturn.class).findAny().isEmpty()) {
-            differences.addAll(findRetiredBrokers(
-                    move.get().source(), "that it runs until the point of no return", view, context));
-            if (position.direction() == RunState.Direction.FORWARD) {
-                // Unlike the finished step, its undo follows amendments.
-                position.plan().steps().stream()
-                        .limit(position.step())
-                        .flatMap(step -> step.undo().step().stream())
-                        .filter(GeneralStep.RetireNodes.class::isInstance)
-                        .map(GeneralStep.RetireNodes.class::cast)
-                        .forEach(undo -> differences.addAll(findRemovedNodes(undo, context)));
-            }
-        }
-        if (position.direction() == RunState.Direction.FORWARD
-                && position.completedSteps(KafkaStep.JoinBrokers.class)
-                        .findAny()
-                        .isPresent()) {
-            differences.addAll(
-                    findRetiredBrokers(move.get().destination(), "that no rollback has removed it", view, context));
-        }
-        position.laterSteps(GeneralStep.ProvisionNodes.class)
-                .forEach(step -> differences.addAll(findStartedNodes(step, context.cluster())));
-        if (position.laterSteps(KafkaStep.ProveReplication.class).findAny().isPresent()
-                && view.hasTopic(ProbeTopic.nameFor(context.run()))) {
-            differences.add(new Difference("topic " + ProbeTopic.nameFor(context.run()), "present", "no probe topic"));
-        }
-        if (position.laterSteps(KafkaStep.NameClients.class).anyMatch(KafkaStep.NameClients::named)
-                && cluster.withAdmin(ClientMetricsQuota::new).isSetByConvoy()) {
-            differences.add(new Difference(
-                    "the quota of the client id " + KafkaConnections.CLIENT_ID, "set", "none before the cutover"));
-        }
-        if (mayHaveMovedClientsUnseen(position, move.get(), view)) {
-            differences.add(new Difference("bootstrap.servers of the clients", "unknown", "the old brokers"));
+        List<Difference> differences = new ArrayList<>(signs.findUnrecordedMoves());
+        for (StepEffect effect : listEffects(position, signs, context)) {
+            differences.addAll(effect.findContradictions(position.step(), position.direction()));
         }
         return differences;
     }
 
-    /** A plan without JMX sets no quota, so its cutover leaves no trace. It may have followed once the old brokers are empty. */
-    private static boolean mayHaveMovedClientsUnseen(Position position, KafkaStep.MovePartitions move, KafkaView view) {
-        return position.allSteps(KafkaStep.NameClients.class).findAny().isEmpty()
-                && position.laterSteps(KafkaStep.LeaveClients.class).findAny().isPresent()
-                && move.source().stream().allMatch(id -> view.countReplicasOn(new BrokerId(id)) == 0);
+    private List<StepEffect> listEffects(Position position, ClusterSigns signs, StepContext context) {
+        List<PlannedStep> steps = position.plan().steps();
+        int end = steps.size();
+        int pointOfNoReturn = findIndexes(steps, GeneralStep.PointOfNoReturn.class)
+                .findFirst()
+                .orElse(end);
+        List<StepEffect> effects = new ArrayList<>();
+
+        effects.add(new StepEffect(
+                pointOfNoReturn + 1,
+                end,
+                () -> signs.findRetiredBrokers(signs.move().source(), "that it runs until the point of no return"),
+                Signs.NONE));
+        findIndexes(steps, GeneralStep.ProvisionNodes.class)
+                .mapToObj(index -> toNodesEffect(steps.get(index), index, pointOfNoReturn, context))
+                .forEach(effects::add);
+        effects.addAll(effectOf(
+                steps,
+                KafkaStep.JoinBrokers.class,
+                end,
+                Signs.NONE,
+                () -> signs.findRetiredBrokers(signs.move().destination(), ClusterSigns.NOT_REMOVED)));
+        effects.addAll(effectOf(steps, KafkaStep.ProveReplication.class, end, signs::findProbeTopic, Signs.NONE));
+        effects.addAll(effectOf(steps, KafkaStep.DeleteProbeTopic.class, end, Signs.NONE, signs::findProbeTopic));
+        effects.addAll(effectOf(
+                steps,
+                KafkaStep.MovePartitions.class,
+                end,
+                signs::findUnrecordedCordons,
+                signs::findReturnedPartitions));
+        effects.addAll(effectOf(
+                steps, KafkaStep.NameClients.class, pointOfNoReturn, signs::findQuota, signs::findMissingQuota));
+        if (position.allSteps(KafkaStep.NameClients.class).findAny().isEmpty()) {
+            // Without JMX, neither the cutover nor its undo leaves a trace.
+            effects.addAll(effectOf(
+                    steps,
+                    KafkaStep.LeaveClients.class,
+                    pointOfNoReturn,
+                    signs::findPossibleCutover,
+                    () -> ClusterSigns.describeUnknownClients("the new brokers")));
+        }
+        return effects;
     }
 
-    /**
-     * A move begins by making a new broker the preferred leader. A new topic can have one too, so once the run has recorded its
-     * assignment, only partitions that are on both sides are reported. The record does not cover a topic that was recreated or
-     * reassigned since.
-     */
-    private List<Difference> findUnrecordedMoves(KafkaStep.MovePartitions move, KafkaView view, StepContext context) {
-        AssignmentDecision decision = decisions.load(context.run());
-        Set<BrokerId> lost = LostNode.listBrokerIds(context.notes()).stream()
-                .map(BrokerId::new)
-                .collect(Collectors.toSet());
-        boolean hasBegun = !decision.equals(AssignmentDecision.NONE);
-        return view.partitions().stream()
-                .filter(partition -> !partition.id().topic().equals(ProbeTopic.nameFor(context.run())))
-                .filter(partition ->
-                        decision.from().findReplicas(partition.id()).isEmpty()
-                                || decision.isOutdatedFor(partition, lost)
-                                || decision.hasUnobservedChange(partition))
-                .filter(partition -> move.destination()
-                        .contains(partition.replicas().assigned().get(0).value()))
-                .filter(partition -> !hasBegun
-                        || partition.replicas().assigned().stream()
-                                .anyMatch(broker -> move.source().contains(broker.value())))
-                .map(partition -> new Difference(
-                        "partition " + partition.id(),
-                        "on brokers " + partition.replicas().assigned(),
-                        "an old broker first, unless its topic is new"))
+    /** Lists the effect of the first such step, if the plan has one. Amendments may repeat the step later. */
+    private static List<StepEffect> effectOf(
+            List<PlannedStep> steps, Class<? extends Step> type, int lastStep, Signs ofPresence, Signs ofAbsence) {
+        return findIndexes(steps, type)
+                .limit(1)
+                .mapToObj(index -> new StepEffect(index, lastStep, ofPresence, ofAbsence))
                 .toList();
     }
 
-    /** The run, or its rollback, would send the clients to these brokers. */
-    private static List<Difference> findRetiredBrokers(
-            List<Integer> brokers, String expected, KafkaView view, StepContext context) {
-        List<Integer> lost = LostNode.listBrokerIds(context.notes());
-        return brokers.stream()
-                .filter(id -> !lost.contains(id)
-                        && view.findBroker(id).isEmpty()
-                        && view.countReplicasOn(new BrokerId(id)) == 0)
-                .map(id -> new Difference("broker " + id, "empty and down", expected))
-                .toList();
+    private static IntStream findIndexes(List<PlannedStep> steps, Class<? extends Step> type) {
+        return IntStream.range(0, steps.size())
+                .filter(index -> type.isInstance(steps.get(index).apply()));
+    }
+
+    /** The nodes that must be present come from the undo, which follows amendments, unlike the finished step. */
+    private StepEffect toNodesEffect(PlannedStep planned, int index, int lastStep, StepContext context) {
+        return new StepEffect(
+                index,
+                lastStep,
+                () -> findStartedNodes((GeneralStep.ProvisionNodes) planned.apply(), context.cluster()),
+                () -> planned.undo().step().orElse(null) instanceof GeneralStep.RetireNodes undo
+                        ? findRemovedNodes(undo, context)
+                        : List.of());
     }
 
     /** A node that is merely down suggests a rollback only if none of the others runs either. */
@@ -156,8 +144,7 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
         boolean isAnyRunning = states.values().stream().anyMatch(ProvisionState.Present.class::isInstance);
         return states.entrySet().stream()
                 .filter(node -> !isAnyRunning || node.getValue() instanceof ProvisionState.Absent)
-                .map(node ->
-                        new Difference("node " + node.getKey(), "not seen running", "that no rollback has removed it"))
+                .map(node -> new Difference("node " + node.getKey(), "not seen running", ClusterSigns.NOT_REMOVED))
                 .toList();
     }
 

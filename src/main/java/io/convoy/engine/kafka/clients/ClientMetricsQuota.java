@@ -59,8 +59,17 @@ public final class ClientMetricsQuota {
 
     /** Returns whether Convoy's own quota is set. Brokers older than 2.6 cannot have it. */
     public boolean isSetByConvoy() {
+        return isQuota(Optional.of(UNREACHABLE_LIMIT));
+    }
+
+    /** Returns whether Convoy's client id has no quota, although the brokers support one. */
+    public boolean isMissing() {
+        return isQuota(Optional.empty());
+    }
+
+    private boolean isQuota(Optional<Double> expected) {
         try {
-            return readCurrentQuota().equals(Optional.of(UNREACHABLE_LIMIT));
+            return readCurrentQuota().equals(expected);
         } catch (UnreachableKafkaException e) {
             if (e.getCause() instanceof UnsupportedVersionException) {
                 return false;

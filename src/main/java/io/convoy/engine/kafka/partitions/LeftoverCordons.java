@@ -14,10 +14,13 @@ public record LeftoverCordons(List<Integer> brokers) {
 
     static final NoteKey<LeftoverCordons> KEY = new NoteKey<>("kafka-cordons/leftover", LeftoverCordons.class);
 
+    public static List<Integer> listBrokers(RunNotes notes) {
+        return notes.find(KEY).map(LeftoverCordons::brokers).orElse(List.of());
+    }
+
     /** Uncordons those that have returned. */
     public static void removeFrom(LiveCluster cluster, LiveBrokers liveBrokers, RunNotes notes) {
-        List<Integer> pending =
-                new ArrayList<>(notes.find(KEY).map(LeftoverCordons::brokers).orElse(List.of()));
+        List<Integer> pending = new ArrayList<>(listBrokers(notes));
         List<BrokerId> returned = pending.stream()
                 .filter(liveBrokers.ids()::contains)
                 .map(BrokerId::new)
