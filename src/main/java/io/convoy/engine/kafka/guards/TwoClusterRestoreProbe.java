@@ -57,7 +57,7 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
         if (run == null
                 || (isIrreversible
                         && position.laterSteps(GeneralStep.RetireNodes.class)
-                                .noneMatch(step -> step.datacenter().equals(run.source())))) {
+                                .noneMatch(step -> TwoClusterRun.deletesBrokers(step, run.source())))) {
             return List.of();
         }
         // This read throws unless every partition of the source has a leader.
