@@ -28,6 +28,10 @@ final class TimestampSearch implements LogComparison {
 
     private final LogPosition position;
     private final MirroredPartition partition;
+
+    /** On the way back, the search ends before the uncopied records, among which a {@link TwinCheck} could not see a retried batch. */
+    private final long end;
+
     private long radius = FIRST_RADIUS;
     private long stride = 2 * FIRST_RADIUS;
     private long estimate;
@@ -45,7 +49,8 @@ final class TimestampSearch implements LogComparison {
         OffsetPair ends = partition.ends();
         this.estimate = bounds.clamp(ends.to() - Math.max(0, ends.from() - position.offset()));
         this.lowest = bounds.start();
-        this.highest = bounds.stable();
+        this.end = partition.isForward() ? bounds.stable() : bounds.clamp(partition.copied());
+        this.highest = end;
     }
 
     LogPosition position() {
@@ -68,7 +73,7 @@ final class TimestampSearch implements LogComparison {
 
     @Override
     public LogRange toRange() {
-        return partition.to().range(estimate - 2 * radius, estimate + 2 * radius);
+        return partition.to().range(estimate - 2 * radius, Math.min(end, estimate + 2 * radius));
     }
 
     @Override

@@ -109,6 +109,31 @@ class OffsetTranslatorTest {
         assertThat(logs.translate(150, true)).isEmpty();
     }
 
+    @Test
+    void aGroupThatGoesBackDoesNotSkipToATwinThatIsNotCopiedYet() {
+        for (int markers = 0; markers < 1_000; markers += 50) {
+            MirroredLogs retried = new MirroredLogs();
+            IntStream.range(0, 700).forEach(index -> retried.append(index, index, index));
+            retried.copy.end += markers;
+            IntStream.range(700, 710).forEach(index -> retried.source.append(index, index, index));
+            IntStream.range(300, 710).forEach(index -> retried.source.append(index, index, index));
+
+            for (int offset = 400; offset <= 700; offset += 50) {
+                checkTranslation(retried, offset, false, true, markers);
+            }
+        }
+    }
+
+    @Test
+    void aGroupThatGoesBackWaitsIfCompactionHasLeftOnlyTheUncopiedTwin() {
+        IntStream.range(0, 10).forEach(index -> logs.append(index, index, index));
+        logs.source.append(10, 10, 10);
+        IntStream.range(0, 10).forEach(index -> logs.source.append(index, index, index));
+        logs.source.compactBefore(logs.source.end);
+
+        assertThat(logs.translate(10, false)).isEmpty();
+    }
+
     private void appendWithRetry(int retried, int total) {
         IntStream.concat(IntStream.range(0, total), IntStream.range(0, retried))
                 .forEach(index -> logs.append(index, index, index));
