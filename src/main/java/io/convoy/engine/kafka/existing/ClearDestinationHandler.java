@@ -10,7 +10,9 @@ import io.convoy.engine.kafka.connection.TopicDeleter;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.twoclusters.OwnedAcls;
+import io.convoy.engine.kafka.twoclusters.TenantAcls;
 import io.convoy.engine.kafka.twoclusters.WithheldGrants;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -18,6 +20,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.ClearDestination;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +54,7 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
                 .or(() -> deleteOwnedTopics(
                         connections, context, step.datacenter(), topic -> !InternalTopics.isUserTopic(topic)))
                 .or(() -> deleteAcls(destination, context.notes(), owned.borrowed()))
-                .orElseGet(() -> buildEvidence(step, destination, owned));
+                .orElseGet(() -> buildEvidence(step, destination, owned, context));
     }
 
     static Optional<Outcome> deleteOwnedTopics(
@@ -107,11 +110,24 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
                                 acl.pattern(), new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL)));
     }
 
-    private static Outcome buildEvidence(ClearDestination step, TopicAndGroupAdmin destination, OwnedTopics owned) {
+    private static List<String> listUnrecordedAcls(TopicAndGroupAdmin destination, StepContext context) {
+        return destination.readAccessRules().allAcls().stream()
+                .filter(OwnedAcls.loadPossibleFilter(Set.of(), context))
+                .filter(Predicate.not(OwnedAcls.load(context.notes())::contains))
+                .map(TenantAcls::describe)
+                .sorted()
+                .toList();
+    }
+
+    private static Outcome buildEvidence(
+            ClearDestination step, TopicAndGroupAdmin destination, OwnedTopics owned, StepContext context) {
         Set<String> names = new TreeSet<>(owned.ids().keySet());
         names.addAll(owned.pending());
-        Set<String> left =
-                destination.withAdmin(TenantAdmin::new).describeTopics(names).keySet();
+        List<String> left = new ArrayList<>(
+                destination.withAdmin(TenantAdmin::new).describeTopics(names).keySet());
+        if (RestoredRecord.existsIn(context.notes())) {
+            left.addAll(listUnrecordedAcls(destination, context));
+        }
         String deleted = "The topics and ACLs that this run created are gone from " + step.datacenter()
                 + (owned.borrowed().isEmpty() ? "" : ", except for denials on the topics that it took over");
         return left.isEmpty()

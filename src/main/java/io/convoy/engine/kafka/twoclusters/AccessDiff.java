@@ -70,8 +70,10 @@ public final class AccessDiff {
         this.isTenant = ExistingTarget.of(context.cluster()).isPresent();
         this.exported = ExportedAcls.update(source.allAcls(), context);
         boolean usesPolicies = exported.filter(ExportedAcls::isUnverifiable).isPresent();
+        Predicate<AclBinding> mayBeOwn =
+                isTenant ? OwnedAcls.loadPossibleFilter(source.allAcls(), context) : acl -> true;
         this.acls = new DestinationAcls(
-                source.allAcls(), usesPolicies ? Set.of() : destination.allAcls(), isTenant, context.notes());
+                source.allAcls(), usesPolicies ? Set.of() : destination.allAcls(), mayBeOwn, context.notes());
         this.destinationEntries = AccessEntry.listIn(
                 new AccessRules(Optional.of(acls.list()), destination.quotas(), destination.users()));
         this.onlyInDestination = new HashMap<>(destinationEntries);
@@ -79,9 +81,12 @@ public final class AccessDiff {
         this.ledger = AccessLedger.find(context.notes());
 
         if (isTenant) {
-            Set<String> owned = exported.map(ExportedAcls::names)
-                    .orElseGet(() -> OwnedAcls.load(context.notes()).names());
-            destinationEntries.keySet().removeIf(name -> !sourceEntries.containsKey(name) && !owned.contains(name));
+            Set<String> exportedNames = exported.map(ExportedAcls::names).orElse(Set.of());
+            destinationEntries
+                    .values()
+                    .removeIf(entry -> !sourceEntries.containsKey(entry.name())
+                            && !exportedNames.contains(entry.name())
+                            && !(entry instanceof Acl acl && mayBeOwn.test(acl.binding())));
         }
         this.destinationName =
                 MigrationNodes.of(context.cluster()).destination().name();
@@ -135,6 +140,10 @@ public final class AccessDiff {
     /** Returns whether entries that Convoy has created are not listed, as happens until every broker has learnt of them. */
     boolean lacksOwnCopies() {
         return missing.stream().anyMatch(this::isCopied);
+    }
+
+    boolean isOnlyInDestination(String name) {
+        return onlyInDestination.containsKey(name);
     }
 
     /** Returns the rules that the destination must have. */

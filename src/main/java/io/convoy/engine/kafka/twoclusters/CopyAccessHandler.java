@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -55,7 +56,11 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
         if (changes.isPresent()) {
             return Outcome.waiting(changes.get(), POLL_INTERVAL);
         }
-        List<StepObjection> differences = diff.listObjections();
+        // After a restore, a surplus may be the run's own copy of a revoked entry. The next gate asks for it by name.
+        boolean isRestored = RestoredRecord.existsIn(context.notes());
+        List<StepObjection> differences = diff.listObjections().stream()
+                .filter(objection -> !(isRestored && diff.isOnlyInDestination(objection.name())))
+                .toList();
         List<String> manualActions = listManualActions(step, differences, diff.required());
         int withheldCount = WithheldGrants.load(context.notes()).grants().size();
         String withheld = withheldCount == 0

@@ -5,11 +5,12 @@ import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 
 /** The destination's ACLs as {@link AccessDiff} compares and changes them: one of the {@link WithheldGrants} counts as present, and its parts do not. */
-record DestinationAcls(Set<AclBinding> required, Set<AclBinding> present, boolean isTenant, RunNotes notes) {
+record DestinationAcls(Set<AclBinding> required, Set<AclBinding> present, Predicate<AclBinding> isOwn, RunNotes notes) {
 
     Set<AclBinding> list() {
         return protect(WithheldGrants.load(notes)).complete(present);
@@ -58,8 +59,6 @@ record DestinationAcls(Set<AclBinding> required, Set<AclBinding> present, boolea
     }
 
     private WithheldGrants protect(WithheldGrants withheld) {
-        return withheld.grants().isEmpty()
-                ? withheld
-                : withheld.keep(required, present, isTenant ? OwnedAcls.load(notes)::contains : acl -> true);
+        return withheld.grants().isEmpty() ? withheld : withheld.keep(required, present, isOwn);
     }
 }

@@ -1,10 +1,14 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.StepContext;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclBinding;
 
 /**
@@ -28,6 +32,19 @@ public record OwnedAcls(Set<String> names) {
             notes.put(KEY, new OwnedAcls(names));
         }
         return isChanged;
+    }
+
+    /**
+     * Selects the ACLs that the run may have created. A restored run has no record of those after its backup, so every ACL on a
+     * moved name counts. Such an ACL may also be the owner's, so a revocation or a rollback only reports it.
+     */
+    public static Predicate<AclBinding> loadPossibleFilter(Set<AclBinding> required, StepContext context) {
+        Predicate<AclBinding> isRecorded = load(context.notes())::contains;
+        return ExistingTarget.of(context.cluster())
+                .filter(target -> RestoredRecord.existsIn(context.notes()))
+                .map(target -> TenantAcls.ofRun(target, required, context.notes()))
+                .map(moved -> isRecorded.or(acl -> moved.belongsToMove(acl.pattern())))
+                .orElse(isRecorded);
     }
 
     public boolean contains(AclBinding acl) {

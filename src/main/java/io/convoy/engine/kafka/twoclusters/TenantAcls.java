@@ -64,13 +64,7 @@ public final class TenantAcls {
     static AccessRules translateRules(
             AccessRules source, AccessRules destination, ExistingTarget target, RunNotes notes) {
         return new AccessRules(
-                source.acls().map(acls -> new TenantAcls(
-                                target,
-                                acls,
-                                OwnedTopics.load(notes).listUserTopics(),
-                                ClientIdentities.loadMoved(notes),
-                                ClientIdentities.findForeign(notes).orElse(ClientIdentities.NONE))
-                        .translateAll()),
+                source.acls().map(acls -> ofRun(target, acls, notes).translateAll()),
                 Map.of(),
                 destination.users().isEmpty()
                         ? Set.of()
@@ -79,6 +73,15 @@ public final class TenantAcls {
                                 .collect(Collectors.toSet()),
                 List.of(),
                 source.refused().stream().filter(OptionalCall.ACLS::equals).toList());
+    }
+
+    static TenantAcls ofRun(ExistingTarget target, Set<AclBinding> sourceAcls, RunNotes notes) {
+        return new TenantAcls(
+                target,
+                sourceAcls,
+                OwnedTopics.load(notes).listUserTopics(),
+                ClientIdentities.loadMoved(notes),
+                ClientIdentities.findForeign(notes).orElse(ClientIdentities.NONE));
     }
 
     private void addNames(ResourceType type, Collection<String> names) {
@@ -136,12 +139,16 @@ public final class TenantAcls {
     }
 
     private Stream<ResourcePattern> narrow(ResourcePattern pattern) {
-        if (ownNames.contains(pattern) || isWithinOwnPrefix(pattern)) {
+        if (belongsToMove(pattern)) {
             return Stream.of(pattern);
         }
         return Stream.concat(
                 ownPrefixes.stream().filter(prefix -> covers(pattern, prefix)),
                 ownNames.stream().filter(name -> covers(pattern, name) && !isWithinOwnPrefix(name)));
+    }
+
+    boolean belongsToMove(ResourcePattern pattern) {
+        return ownNames.contains(pattern) || isWithinOwnPrefix(pattern);
     }
 
     private boolean isWithinOwnPrefix(ResourcePattern pattern) {
