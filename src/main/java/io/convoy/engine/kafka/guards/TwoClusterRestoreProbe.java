@@ -15,6 +15,7 @@ import io.convoy.migration.execution.guard.RestoreProbe;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
@@ -79,14 +80,22 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
                     .flatMap(List::stream)
                     .toList();
         } catch (UnreachableKafkaException e) {
-            // A new destination need not exist yet, and clients must be able to leave one that has failed.
-            boolean mustExist = ExistingTarget.isAt(context.cluster(), run.destination())
-                    || position.startedSteps(MakeTopics.class).findAny().isPresent();
-            if (!mustExist || hasReachedGate(position)) {
+            // A destination that does not exist yet cannot be told from one that has clients and is down.
+            if (isReturningKnownClients(run, position)) {
                 return List.of();
             }
             throw e;
         }
+    }
+
+    /** Clients must be able to leave a destination that has failed. A drain-out keeps their order only if it knows of every moved producer. */
+    private static boolean isReturningKnownClients(TwoClusterRun run, Position position) {
+        return position.direction() == RunState.Direction.BACK
+                && (run.isMirrored()
+                        ? hasReachedGate(position)
+                        : position.startedSteps(TwoClusterStep.AwaitQuiet.class)
+                                .findAny()
+                                .isPresent());
     }
 
     private static List<Difference> listEarlyClients(

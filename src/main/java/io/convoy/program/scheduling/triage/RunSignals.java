@@ -58,6 +58,7 @@ public final class RunSignals {
                 .or(() -> answerIfAny(POSSIBLY, condition -> condition.concern().includesClients()))
                 .or(this::answerIfUnobserved)
                 .or(this::answerIfStopIsForgotten)
+                .or(this::answerIfMoveIsForgotten)
                 .or(() -> facts.latency()
                         .map(trend -> NO.because(trend.describe() + " They do not see clients that cannot connect.")))
                 .orElse(UNKNOWN.because(
@@ -67,6 +68,7 @@ public final class RunSignals {
     public TriageAnswer assessData() {
         return answerIfAny(POSSIBLY, condition -> condition.concern().includesData())
                 .or(this::answerIfUnobserved)
+                .or(this::answerIfMoveIsForgotten)
                 .orElseGet(() -> NO.because("No check reports a risk. " + describeWayBack()));
     }
 
@@ -98,6 +100,18 @@ public final class RunSignals {
         return isDowntimeAhead && RestoredRecord.existsIn(facts.notes())
                 ? Optional.of(
                         UNKNOWN.because("The run was restored from a backup, and may have stopped them after it."))
+                : Optional.empty();
+    }
+
+    /** The checks cover the servers of the recorded step. Only from the first client gate on are those all that clients may use. */
+    private Optional<TriageAnswer> answerIfMoveIsForgotten() {
+        return RestoredRecord.existsIn(facts.notes())
+                        && !outline()
+                                .hasBefore(
+                                        StepTrait.Flag.ASKS_CLIENTS,
+                                        facts.state().step() + 1)
+                ? Optional.of(UNKNOWN.because(
+                        "The run was restored from a backup, and clients may use new nodes that it does not check."))
                 : Optional.empty();
     }
 

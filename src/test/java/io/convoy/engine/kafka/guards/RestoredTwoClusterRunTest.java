@@ -34,8 +34,10 @@ class RestoredTwoClusterRunTest {
 
     @Test
     void aProducerInTheDestinationShowsThatTheMoveWentOn() {
-        assertThat(probe("provision-dc_new")).isEmpty();
+        assertThatThrownBy(() -> probe("provision-dc_new")).isInstanceOf(UnreachableKafkaException.class);
         side("dc_new").liveBrokers.add(1);
+        assertThat(probe("provision-dc_new")).isEmpty();
+
         side("dc_new").createTopic("orders", List.of(1)).hasOwnRecords = true;
 
         assertThat(probe("make-topics")).extracting(Difference::subject).containsExactly("topic orders");

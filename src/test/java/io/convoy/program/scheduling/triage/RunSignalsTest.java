@@ -107,6 +107,14 @@ class RunSignalsTest {
     }
 
     @Test
+    void aRestoredRunDeniesNothingBeforeItsFirstClientGate() {
+        new RestoredRecord(NOW, true).saveTo(rig.notes);
+        assertThat(rig.assess()).containsExactly(UNKNOWN, NO, POSSIBLY);
+        rig.hasGates = false;
+        assertThat(rig.assess()).containsExactly(UNKNOWN, UNKNOWN, POSSIBLY);
+    }
+
+    @Test
     void healthyRequestsDoNotReplaceTheWatchersOfTheClients() {
         rig.reported = RunConditions.NONE;
 

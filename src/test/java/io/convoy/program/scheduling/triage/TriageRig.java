@@ -39,6 +39,7 @@ public final class TriageRig {
     LatencySample sample = new LatencySample(NOW, HEALTHY);
     boolean isHeldByCheck;
     boolean hasDrift;
+    boolean hasGates = true;
     boolean hasFailed;
     Optional<Instant> answeredAt = Optional.empty();
     private final ClientConditions engine;
@@ -71,7 +72,10 @@ public final class TriageRig {
     public RunSignals read(Condition.Audience reader) {
         List<StepReport> steps = Stream.of("010-copy", "020-stop-clients", "030-finish", "040-start-clients")
                 .map(id -> new StepReport(
-                        RunRig.step(id, new GeneralStep.Gate(id), Undo.none("It stays.")),
+                        RunRig.step(
+                                id,
+                                hasGates ? new GeneralStep.Gate(id) : new GeneralStep.PointOfNoReturn(id),
+                                Undo.none("It stays.")),
                         RunReport.StepStatus.UNDER_WAY,
                         List.of(createAttempt(new StepId(id))),
                         answeredAt))
