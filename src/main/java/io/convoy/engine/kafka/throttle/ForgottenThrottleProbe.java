@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Detects a throttle that was set or extended after the backup. An owner's throttle looks the same, and is reported too, but
- * only once the new brokers have joined.
+ * only once the new brokers have joined, or if a throttled replica ({@code partition:broker}) names one that is gone.
  */
 @Singleton
 final class ForgottenThrottleProbe implements ForgottenLeaseProbe {
@@ -51,10 +51,7 @@ final class ForgottenThrottleProbe implements ForgottenLeaseProbe {
         Optional<Throttle> recorded = ledger.findThrottle(cluster.name());
         LiveCluster liveCluster = connections.getCluster(cluster);
         KafkaView view = liveCluster.readState();
-        if (move.destination().stream()
-                .allMatch(id -> view.findBroker(id).isEmpty() && view.countReplicasOn(new BrokerId(id)) == 0)) {
-            return Stream.empty();
-        }
+
         Set<ThrottleSetting> candidates = listAllSettings(view);
         recorded.ifPresent(
                 throttle -> candidates.removeAll(throttle.originalRates().keySet()));
@@ -62,6 +59,15 @@ final class ForgottenThrottleProbe implements ForgottenLeaseProbe {
                 liveCluster.withAdmin(ThrottleConfigAdmin::new).readSettings(candidates, view);
         ThrottleSettings unrecorded =
                 recorded.map(throttle -> throttle.subtractFrom(actual)).orElse(actual);
+        boolean hasUsedNewBrokers = move.destination().stream()
+                .anyMatch(id -> view.findBroker(id).isPresent()
+                        || view.countReplicasOn(new BrokerId(id)) > 0
+                        || candidates.stream()
+                                .flatMap(setting -> unrecorded.entriesOf(setting).stream())
+                                .anyMatch(entry -> entry.endsWith(":" + id)));
+        if (!hasUsedNewBrokers) {
+            return Stream.empty();
+        }
         return candidates.stream()
                 .filter(setting -> !unrecorded.entriesOf(setting).isEmpty());
     }
