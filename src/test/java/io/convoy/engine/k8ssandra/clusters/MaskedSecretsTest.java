@@ -108,7 +108,7 @@ class MaskedSecretsTest {
     }
 
     private ChangePlan plan() {
-        return TestK8ssandraPlans.plan(sides, cluster, TopologyYaml.read("demo-topology.yaml"));
+        return TestK8ssandraPlans.planWithTemplate(sides, cluster, TopologyYaml.read("demo-topology.yaml"));
     }
 
     private ApplyCluster planStep() {

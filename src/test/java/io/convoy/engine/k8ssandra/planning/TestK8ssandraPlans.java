@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.k8ssandra.client.InMemoryKubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
+import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlatformPhases;
@@ -20,14 +21,14 @@ public final class TestK8ssandraPlans {
 
     private TestK8ssandraPlans() {}
 
-    private static PlatformPhases planPhases(KubernetesClients clients, Cluster cluster) {
-        return KubernetesPhases.of(new KubernetesStateReader(clients, FakeRingReader.UNREACHABLE)
-                .readMigration(cluster, K8ssandraPlanner.loadTemplate(cluster)));
+    private static PlatformPhases planPhases(KubernetesClients clients, Cluster cluster, Resource template) {
+        return KubernetesPhases.of(
+                new KubernetesStateReader(clients, FakeRingReader.UNREACHABLE).readMigration(cluster, template));
     }
 
     /** Returns the Kubernetes steps of this kind that the cluster's plan has, including those that undo others. */
     public static <S extends Step> List<S> listSteps(KubernetesClients clients, Cluster cluster, Class<S> kind) {
-        PlatformPhases phases = planPhases(clients, cluster);
+        PlatformPhases phases = planPhases(clients, cluster, K8ssandraPlanner.loadTemplate(cluster));
         List<StepDraft> pauses = new TreeMap<>(phases.beforeDecommissionSteps())
                 .values().stream().flatMap(List::stream).toList();
         List<StepDraft> drafts = Stream.of(
@@ -51,11 +52,15 @@ public final class TestK8ssandraPlans {
     }
 
     public static ChangePlan plan(Cluster orders, Topology ring) {
-        return plan(new InMemoryKubernetesClients(), orders, ring);
+        return buildPlan(orders, ring, planPhases(new InMemoryKubernetesClients(), orders, Resource.EMPTY));
     }
 
-    public static ChangePlan plan(KubernetesClients clients, Cluster orders, Topology ring) {
+    public static ChangePlan planWithTemplate(KubernetesClients clients, Cluster orders, Topology ring) {
+        return buildPlan(orders, ring, planPhases(clients, orders, K8ssandraPlanner.loadTemplate(orders)));
+    }
+
+    private static ChangePlan buildPlan(Cluster orders, Topology ring, PlatformPhases phases) {
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
-                .buildPlan("k8ssandra", orders, Optional.of(ring), planPhases(clients, orders));
+                .buildPlan("k8ssandra", orders, Optional.of(ring), phases);
     }
 }
