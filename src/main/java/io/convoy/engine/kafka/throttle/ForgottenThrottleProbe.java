@@ -68,8 +68,14 @@ final class ForgottenThrottleProbe implements ForgottenLeaseProbe {
         if (!hasUsedNewBrokers) {
             return Stream.empty();
         }
-        return candidates.stream()
-                .filter(setting -> !unrecorded.entriesOf(setting).isEmpty());
+        List<ThrottleSetting> found = candidates.stream()
+                .filter(setting -> !unrecorded.entriesOf(setting).isEmpty())
+                .toList();
+        // A broker that is down cannot be read, and is likely to have the same throttle as the others.
+        Stream<ThrottleSetting> unread = Stream.concat(move.source().stream(), move.destination().stream())
+                .filter(id -> view.findBroker(id).isEmpty() && view.countReplicasOn(new BrokerId(id)) > 0)
+                .map(id -> ThrottleSetting.ofBroker(new BrokerId(id), ThrottleSetting.FOLLOWER_RATE));
+        return found.isEmpty() ? Stream.empty() : Stream.concat(found.stream(), unread);
     }
 
     private static Set<ThrottleSetting> listAllSettings(KafkaView view) {
