@@ -124,12 +124,13 @@ public record ComparisonMemory(
 
     /**
      * Resets the counts of failed reads, so that a retry of the step reads again the token subranges that were given up
-     * as unreadable.
+     * as unreadable. The failed poll's time is not kept, because the runner takes any change of this state for progress and
+     * would grant endless attempts.
      */
-    ComparisonMemory withoutReadFailures() {
+    ComparisonMemory resetForRetry(Instant previousPollAt) {
         Map<TablePart, SubrangeProgress> resetParts = new TreeMap<>(openParts);
         resetParts.replaceAll((part, progress) -> progress.withoutFailures());
         return new ComparisonMemory(
-                trees, resetParts, equalRows, downSince, lastPolledAt, scope, openedScans, reconciliation);
+                trees, resetParts, equalRows, downSince, previousPollAt, scope, openedScans, reconciliation);
     }
 }

@@ -146,7 +146,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 ? Optional.empty()
                 : offerWaivers(context, outcome, report);
         if (objection.isEmpty() && outcome instanceof Outcome.Failed) {
-            memory.set(comparison.toMemory().withoutReadFailures());
+            memory.set(comparison.toMemory().resetForRetry(stored.lastPolledAt()));
         }
         return objection.orElse(outcome);
     }
