@@ -84,6 +84,15 @@ public record PossibleLoss(
         return cause == Cause.NEW_STORAGE || cause == Cause.UNKNOWN_STORAGE || cause == Cause.DROPPED_HINTS;
     }
 
+    /** Returns whether a coordinator may have lost its hints, or several nodes their commit logs, without a count. */
+    public boolean canLoseWriteOnSeveralReplicas() {
+        return switch (cause) {
+            case RESTART, LOST_STORAGE -> !wasIdle;
+            case JOINT_OUTAGE, UNWATCHED_OUTAGE, LOST_COUNTERS, VANISHED_HINTS -> true;
+            default -> false;
+        };
+    }
+
     /** Returns whether it can have lost only writes that were made since the previous reading. */
     public boolean affectsOnlyNewWrites() {
         return cause == Cause.DROPPED_HINTS || cause == Cause.UNCOUNTED_HINTS || cause == Cause.HINT_SETTINGS;

@@ -122,15 +122,12 @@ record ComparisonScopes(
     }
 
     /**
-     * Returns whether a lost node's hints may have held the deletion of a row that only one new replica has. A quorum
+     * Returns whether lost hints or commit logs may have held the deletion of a row that only one new replica has. A quorum
      * without that replica agrees with the old side, so only a repair finds the row. A large cluster cannot afford one.
      */
     private boolean mayHideMissedDeletions(OpenLosses losses, UnprovenRanges unproven) {
         return isPassShort(unproven)
-                && losses.losses().stream()
-                        .anyMatch(loss -> loss.cause() == PossibleLoss.Cause.LOST_STORAGE
-                                && !loss.wasIdle()
-                                && loss.datacenter().equals(step.source()))
+                && losses.losses().stream().anyMatch(PossibleLoss::canLoseWriteOnSeveralReplicas)
                 && SingleReplicaRows.load(context.notes(), step.source())
                         .describe(step.keyspaces())
                         .isPresent();
