@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final String EXTERNAL_DATACENTERS = "externalDatacenters";
+    static final String EXTERNAL_DATACENTERS = "externalDatacenters";
     private static final String ADDITIONAL_SEEDS = "additionalSeeds";
 
     private final KubernetesClients kubernetesClients;
