@@ -7,6 +7,7 @@ import io.convoy.common.base.RunId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.lease.LeaseKind;
 import io.convoy.migration.execution.lease.LeaseReconciler;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -14,6 +15,7 @@ import io.convoy.migration.execution.runner.OneEngineHandlers;
 import io.convoy.migration.execution.runner.RestoredRuns;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.execution.runner.Runner;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.triggers.FiredTrigger;
 import io.convoy.migration.schema.freeze.FreezeReconciler;
@@ -23,9 +25,11 @@ import io.convoy.program.rules.windows.OpenTimes;
 import io.convoy.program.scheduling.store.HoldStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Convoy's server with one run: the production runner, admission, leases and drift checks on in-memory stores. To save
@@ -136,6 +140,16 @@ public final class SimulatedConvoy {
         }
     }
 
+    /** Waits for the server, and runs work in it. Work during which the server is killed is repeated after its restart. */
+    public <T> T callWhenUp(Supplier<T> work) {
+        List<T> results = new ArrayList<>();
+        do {
+            VirtualTime.advanceTo(() -> Collections.max(List.of(downUntil, VirtualTime.now())));
+            execute(() -> results.add(work.get()));
+        } while (!isUp());
+        return results.get(results.size() - 1);
+    }
+
     public void hold(Duration time) {
         Instant now = VirtualTime.now();
         get(HoldStore.class)
@@ -200,6 +214,12 @@ public final class SimulatedConvoy {
                 // The omitted polls would have raised the epoch. Without that, the lease monitor takes the run for
                 // idle.
                 tables.writeState(tables.current(), state(), tables.current().changedAt());
+            }
+            if (!isBeingPolled
+                    && state().isDriven()
+                    && RestoredRecord.awaitsComparison(get(NoteStore.class).open(id()))) {
+                // The server observes a withheld run every minute, and so finds the leases that its backup lacks.
+                get(Runner.class).observe(id());
             }
             Object reporter = get(beans.findType("ForgottenLeaseReporter"));
             for (Object run : (List<?>) StandIns.call(reporter, "listUncomparedRuns")) {

@@ -3,6 +3,7 @@ package io.convoy.simulation.search;
 import static io.convoy.simulation.SimulatedConvoy.OPERATOR;
 import static io.convoy.simulation.VirtualTime.since;
 
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunAbandonment;
 import io.convoy.migration.execution.runner.RunOverrides;
@@ -58,7 +59,8 @@ final class OnCallOperator {
         }
         attendedAt = VirtualTime.now();
         String message = readMessage();
-        boolean hasActed = returnClientsIfAsked(message) || world.followRemedy(message, convoy);
+        boolean hasActed =
+                returnClientsIfAsked(message) || world.followRemedy(message, convoy) || followRestoreConditions();
         RunService runs = convoy.get(RunService.class);
         if (message.contains("restored from a backup") && retriesAtStep++ >= RETRIES_BEFORE_ABANDONING) {
             command("abandons the run", this::abandon);
@@ -68,6 +70,13 @@ final class OnCallOperator {
             return hasActed;
         }
         return true;
+    }
+
+    /** During a hold, {@code convoy explain} shows how a restored run differs from its cluster only as a condition. */
+    private boolean followRestoreConditions() {
+        return convoy.get(RunService.class).find(convoy.id()).orElseThrow().conditions().list().stream()
+                .filter(condition -> condition.code().equals(RunCode.RESTORED_RUN_DIFFERS.name()))
+                .anyMatch(condition -> world.followRemedy(condition.text(), convoy));
     }
 
     private void abandon() {

@@ -27,14 +27,13 @@ final class OldDataRelease {
 
     private final Site site;
     private final KubernetesInvariants invariants;
-    private final AftercareCheck check;
+    private final SimulatedConvoy convoy;
     private final InMemoryItemContext context;
 
     OldDataRelease(Site site, KubernetesInvariants invariants, SimulatedConvoy convoy, ChangePlan plan) {
         this.site = site;
         this.invariants = invariants;
-        this.check = TestOldDataChecks.create(
-                site.ring.beans().list(OldDataDeleter.class), convoy.get(NoteStore.class)::open);
+        this.convoy = convoy;
         this.context = new InMemoryItemContext(
                 convoy.id(),
                 convoy.entry(),
@@ -61,7 +60,7 @@ final class OldDataRelease {
 
     private CheckResult startItem() {
         for (int polls = 1; ; polls++) {
-            CheckResult result = poll();
+            CheckResult result = convoy.callWhenUp(this::poll);
             Instant next = VirtualTime.now().plusSeconds(10);
             VirtualTime.advanceTo(() -> next);
             if (!(result instanceof CheckResult.Running) || polls == MAX_POLLS) {
@@ -72,6 +71,8 @@ final class OldDataRelease {
 
     /** Like the server, this polls again after a lost answer. */
     private CheckResult poll() {
+        AftercareCheck check = TestOldDataChecks.create(
+                site.ring.beans().list(OldDataDeleter.class), convoy.get(NoteStore.class)::open);
         try {
             return check.poll(context);
         } catch (KubernetesException e) {
