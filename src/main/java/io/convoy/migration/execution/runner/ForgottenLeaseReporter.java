@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Names forgotten temporary settings in the message of a restored run that is stopped. Such a run is not polled, and may be
+ * Names forgotten temporary settings in the message of a restored run that is stopped or paused. Such a run is not polled, and may be
  * abandoned without another poll, while a freeze or a throttle harms the cluster.
  */
 @ApplicationScoped
@@ -52,8 +52,7 @@ class ForgottenLeaseReporter {
     @Transactional
     List<Run> listUncomparedRuns() {
         return store.listActiveRuns().stream()
-                .filter(run -> run.state() instanceof RunState.NeedsAttention
-                        && RestoredRecord.awaitsComparison(notes.open(run.id())))
+                .filter(run -> !run.state().isDriven() && RestoredRecord.awaitsComparison(notes.open(run.id())))
                 .toList();
     }
 
@@ -76,15 +75,19 @@ class ForgottenLeaseReporter {
     @Transactional
     void saveFindings(Run probed, List<String> findings) {
         Run run = commands.lock(probed.id());
-        if (run.epoch() == probed.epoch() && run.state() instanceof RunState.NeedsAttention stop) {
+        if (run.epoch() == probed.epoch() && run.state() instanceof RunState.Active stop && !stop.isDriven()) {
             String reason = stop.reason().split(Pattern.quote(HEADING), 2)[0]
                     + (findings.isEmpty() ? "" : HEADING + String.join(". ", findings));
             if (!reason.equals(stop.reason())) {
-                commands.changeState(
-                        run,
-                        stop.isRestored() ? stop.stoppedByRestore(reason) : stop.needsAttention(reason),
-                        Actor.CONVOY);
+                commands.changeState(run, replaceReason(stop, reason), Actor.CONVOY);
             }
         }
+    }
+
+    private static RunState replaceReason(RunState.Active state, String reason) {
+        if (state instanceof RunState.NeedsAttention stop) {
+            return stop.isRestored() ? stop.stoppedByRestore(reason) : stop.needsAttention(reason);
+        }
+        return state.paused(reason);
     }
 }
