@@ -131,7 +131,7 @@ public enum RunCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.CLIENTS,
             "Check the clients",
-            "Make sure that all clients run on the old nodes, then waive the check."),
+            "Make sure that all clients run on the nodes that stay, then waive the check."),
 
     RESTORED_RUN_DIFFERS(
             Effect.NEED_PERSON,

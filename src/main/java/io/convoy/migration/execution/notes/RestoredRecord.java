@@ -51,6 +51,11 @@ public record RestoredRecord(Instant at, boolean isCompared) {
                 "If it is waived, the rollback continues and removes the new side.");
     }
 
+    public static StepObjection toDowntimeObjection(RunNotes notes) {
+        return StepObjection.waivable(
+                "restore", "downtime@" + formatTime(notes), "If it is waived, the run continues and starts no client.");
+    }
+
     private static String formatTime(RunNotes notes) {
         return notes.find(KEY).orElseThrow().at.truncatedTo(ChronoUnit.SECONDS).toString();
     }

@@ -91,13 +91,12 @@ public final class RunSignals {
                 : POSSIBLY.because("It can if your own monitoring shows healthy clients." + freeze);
     }
 
-    /** No cluster shows a stopped client, and the run or its rollback may have reached a downtime after the backup. */
+    /**
+     * No cluster shows a stopped client, and the run or its rollback may have reached a downtime after the backup. A run that
+     * continues from a later step never asks to start them, so the doubt lasts until it ends.
+     */
     private Optional<TriageAnswer> answerIfStopIsForgotten() {
-        boolean canRollBack = !outline()
-                .hasBefore(StepTrait.Flag.POINT_OF_NO_RETURN, facts.state().step());
-        boolean isDowntimeAhead = outline().downtimes().stream()
-                .anyMatch(downtime -> canRollBack || facts.state().step() <= downtime.last());
-        return isDowntimeAhead && RestoredRecord.existsIn(facts.notes())
+        return !outline().downtimes().isEmpty() && RestoredRecord.existsIn(facts.notes())
                 ? Optional.of(
                         UNKNOWN.because("The run was restored from a backup, and may have stopped them after it."))
                 : Optional.empty();

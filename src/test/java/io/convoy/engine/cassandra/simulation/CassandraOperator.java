@@ -1,7 +1,9 @@
 package io.convoy.engine.cassandra.simulation;
 
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunOverrides;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.network.LostNodeService;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.simulation.SimulatedConvoy;
@@ -24,6 +26,7 @@ final class CassandraOperator {
     private static final Pattern TOKEN_REPAIR = Pattern.compile("nodetool repair --full -st (\\S+) -et (\\S+) (\\w+)");
     private static final Pattern FULL_REPAIR = Pattern.compile("nodetool repair --full (\\w+)");
     private static final Pattern CLIENT_OBJECTION = Pattern.compile("early-reads:\\w+|client:requests@\\S+Z");
+    private static final Pattern DOWNTIME_OBJECTION = Pattern.compile("restore:downtime@[0-9T:-]+Z");
     private static final Pattern RANGE_OBJECTION = Pattern.compile("table:[\\w.]+@-?\\d+:-?\\d+");
     private static final Pattern REQUESTS = Pattern.compile("client:requests@(\\w+)/(\\S+Z)");
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
@@ -43,6 +46,8 @@ final class CassandraOperator {
         return resetSettings(new ResetRequest(message))
                 || stopStrayClient(message)
                 || moveClientsBack(message)
+                || moveClientsAgain(message)
+                || startClients(message)
                 || repair(message)
                 || truncateAgain(message)
                 || waiveClients(message)
@@ -106,6 +111,32 @@ final class CassandraOperator {
             cluster.clients.start(old, old);
         }
         return !named.isEmpty();
+    }
+
+    /** A restored run may not know that a rollback has returned the clients, so it names them instead of opening a gate. */
+    private boolean moveClientsAgain(String message) {
+        List<String> named = cluster.clients.listUsedDatacenters().stream()
+                .filter(datacenter -> datacenter.startsWith("old")
+                        && convoy.position().direction() == RunState.Direction.FORWARD
+                        && message.contains("client:shop/")
+                        && message.contains(" " + datacenter)
+                        && message.contains("the datacenter that stays")
+                        && RestoredRecord.existsIn(convoy.get(NoteStore.class).open(convoy.id())))
+                .toList();
+        named.forEach(this::startOnNewNodes);
+        return !named.isEmpty();
+    }
+
+    private boolean startClients(String message) {
+        if (DOWNTIME_OBJECTION.matcher(message).find()) {
+            cluster.clients.listApplications().forEach(application -> startOnNewNodes(application.datacenter));
+        }
+        return waive(DOWNTIME_OBJECTION, message);
+    }
+
+    private void startOnNewNodes(String datacenter) {
+        record("runs the clients of " + datacenter + " on the new nodes");
+        cluster.clients.start(datacenter.replace("new", "old"), datacenter.replace("old", "new"));
     }
 
     private void requireRealRequests(String datacenter, Instant since) {
