@@ -61,8 +61,7 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
     }
 
     private static List<String> listEmptyLostNodes(StepContext context, KafkaView view) {
-        return LostNode.listIn(context.notes()).stream()
-                .filter(lost -> lost.isRecordedIn(context.notes()))
+        return LostNode.streamInForce(context.notes())
                 .filter(lost -> lost.brokerId()
                         .filter(id -> view.countReplicasOn(new BrokerId(id)) == 0)
                         .isPresent())

@@ -40,7 +40,8 @@ public record LostNode(
         notes.put(RETURN_KEY.child(brokerId), new BrokerReturn(now));
     }
 
-    private static Stream<LostNode> streamInForce(RunNotes notes) {
+    /** Leaves out the statements about brokers that have returned since. */
+    public static Stream<LostNode> streamInForce(RunNotes notes) {
         return listIn(notes).stream().filter(lost -> lost.brokerId
                 .flatMap(id -> notes.find(RETURN_KEY.child(id)))
                 .map(returned -> lost.at.isAfter(returned.at()))
