@@ -118,10 +118,10 @@ record RepairClusterSnapshot(
     /** Reads the ranges for a planner, and returns its ledger for commands that cover this number of tables, with this share of the data. */
     RepairLedger createLedger(
             LedgerPlanner planner,
+            String queriedNode,
             int tableCount,
             DoubleSupplier share,
             Optional<KeyspaceRepairProgress> previousRepair) {
-        String queriedNode = selectLiveNode(planner.coordinators());
         TokenRangeCache.CachedRanges cachedRanges = readAgreedRanges(planner.keyspace(), queriedNode);
         return planner.plan(
                 cachedRanges.ranges(),

@@ -10,7 +10,9 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +35,13 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
 
     private static final String KEY_SUFFIX = "/repair";
     private static final int MAX_NAMED_TABLES = 10;
+
+    /**
+     * Multiplies {@link RepairSize#MAX_TREES_PER_COMMAND}, by counting this many tables as one. A node with 256 tokens is
+     * in over 1,000 sets of replicas, each of which would otherwise need a command for each keyspace. The limit on bytes
+     * still bounds the trees' memory, and a node coordinates only one repair at a time.
+     */
+    private static final int TREE_LIMIT_FACTOR = 16;
 
     /** Returns the repair that the losses and {@link ReplicaSizes} call for. A rollback has none, because its destination is not Convoy's copy. */
     static Optional<ReplicaRepair> plan(
@@ -109,7 +118,8 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
         return findNext(step, snapshot, progress).flatMap(planner -> {
             RepairLedger ledger = snapshot.createLedger(
                     planner,
-                    planner.keyspace().tables().size(),
+                    selectMeasuredNode(step, planner),
+                    (planner.keyspace().tables().size() + TREE_LIMIT_FACTOR - 1) / TREE_LIMIT_FACTOR,
                     () -> 1,
                     Optional.ofNullable(progress.get(keyOf(planner))));
             leaveOutWaivedTables(planner.keyspace(), ledger, isWaived);
@@ -157,8 +167,24 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
                         snapshot,
                         keyspace,
                         snapshot.addressesIn(listDatacenters(step, keyspace)),
-                        snapshot.addressesIn(List.of(step.datacenter())),
-                        new PartSelection(Optional.empty(), Optional.of(hostIds))));
+                        listCoordinators(snapshot),
+                        PartSelection.ALL));
+    }
+
+    /** The repaired nodes coordinate, so that the commands cover all their ranges and no other. */
+    private Set<String> listCoordinators(RepairClusterSnapshot snapshot) {
+        return snapshot.ring().peers().stream()
+                .filter(peer -> hostIds.contains(peer.hostId()))
+                .map(Peer::address)
+                .collect(Collectors.toSet());
+    }
+
+    /** Prefers a node that needs no repair, because the size of a nearly empty one would make the commands too large. */
+    private static String selectMeasuredNode(VerifyDatacenter step, LedgerPlanner planner) {
+        return planner.snapshot()
+                .selectLiveNode(planner.snapshot().addressesIn(List.of(step.datacenter())).stream()
+                        .sorted(Comparator.comparing(planner.coordinators()::contains))
+                        .collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     /** A single new replica, as {@code system_auth} has by default, can be filled only from the old ones. */

@@ -78,8 +78,13 @@ record TreeComparison(String key, LedgerPlanner planner, List<String> tables, Do
     }
 
     RepairLedger createLedger(Map<String, KeyspaceRepairProgress> progress) {
-        RepairLedger ledger =
-                planner.snapshot().createLedger(planner, tables.size(), share, Optional.ofNullable(progress.get(key)));
+        RepairLedger ledger = planner.snapshot()
+                .createLedger(
+                        planner,
+                        planner.snapshot().selectLiveNode(planner.coordinators()),
+                        tables.size(),
+                        share,
+                        Optional.ofNullable(progress.get(key)));
         if (tables.size() < planner.keyspace().tables().size()) {
             ledger.restrictTo(tables);
         }
