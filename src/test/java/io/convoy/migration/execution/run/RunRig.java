@@ -38,6 +38,7 @@ import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.FiredTrigger;
+import io.convoy.migration.execution.triggers.ParkedTriggers;
 import io.convoy.migration.execution.triggers.RecordingRunTriggers;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedStep;
@@ -80,6 +81,7 @@ public final class RunRig {
     public final RunService runs;
     public final RunId run;
     private final AuditLog audit;
+    private final ParkedTriggers parked;
 
     private RunRig(Factory factory, ClusterName cluster, ChangePlan plan) {
         store = factory.store;
@@ -87,13 +89,13 @@ public final class RunRig {
         inventory = factory.inventory;
         clock = factory.clock;
         audit = factory.audit;
+        parked = factory.parked;
         plans = ignored -> plan;
         ledger = new TransactionalLedger(factory.confirmations, factory.notes);
 
         runs = new RunService(
                 store, factory.confirmations, plans, new RunCommands(store, triggers, policies, clock), clock);
-        run = inTransaction(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
-                .id();
+        run = inTransaction(() -> parked.park(runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN)));
     }
 
     /** Holds the beans that a rig needs from the CDI container, and creates rigs. */
@@ -108,6 +110,7 @@ public final class RunRig {
         private final InventoryImporter imports;
         private final AuditLog audit;
         private final ShiftedClock clock;
+        private final ParkedTriggers parked;
 
         Factory(
                 RunStore store,
@@ -117,7 +120,8 @@ public final class RunRig {
                 InventoryStore inventory,
                 InventoryImporter imports,
                 AuditLog audit,
-                ShiftedClock clock) {
+                ShiftedClock clock,
+                ParkedTriggers parked) {
             this.store = store;
             this.confirmations = confirmations;
             this.notes = notes;
@@ -126,6 +130,7 @@ public final class RunRig {
             this.imports = imports;
             this.audit = audit;
             this.clock = clock;
+            this.parked = parked;
         }
 
         /** Imports a new cluster and starts a run for it. */
@@ -152,6 +157,7 @@ public final class RunRig {
         inTransaction(() -> store.findRun(run)
                 .filter(storedRun -> !storedRun.state().isFinal())
                 .map(storedRun -> store.writeState(storedRun, new RunState.RolledBack(), clock.instant())));
+        parked.remove(run);
     }
 
     public void pollOnce() {

@@ -25,7 +25,6 @@ import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.store.DriftStore;
-import io.convoy.migration.execution.triggers.RunTriggers;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep.Gate;
 import io.convoy.migration.plan.model.PlannedStep;
@@ -56,13 +55,13 @@ class ClientDowntimeTest {
     private final RunRig.Factory rigs;
     private final HoldService holds;
     private final DriftStore drift;
-    private final RunTriggers realTriggers;
+
     private ChangePlan plan;
     private RunRig rig;
     private ClusterName cluster;
 
-    ClientDowntimeTest(RunRig.Factory rigs, HoldService holds, DriftStore drift, RunTriggers realTriggers) {
-        this.realTriggers = realTriggers;
+    ClientDowntimeTest(RunRig.Factory rigs, HoldService holds, DriftStore drift) {
+
         this.rigs = rigs;
         this.holds = holds;
         this.drift = drift;
@@ -72,7 +71,6 @@ class ClientDowntimeTest {
     void endRun() {
         removeHold();
         rig.endAndCheckHistory();
-        rig.sendCommand(runs -> realTriggers.remove(rig.run));
         ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
@@ -221,9 +219,7 @@ class ClientDowntimeTest {
             cluster = name;
             return plan;
         });
-        // The application's scheduler would adopt a run without a trigger, and apply its pending requests.
-        rig.sendCommand(
-                runs -> realTriggers.schedule(rig.run, rig.clock.instant().plus(Duration.ofDays(365))));
+
         inTransaction(() -> rig.store.writeState(
                 rig.store.findRun(rig.run).orElseThrow(),
                 new RunState.Running(indexOf(firstStep)),

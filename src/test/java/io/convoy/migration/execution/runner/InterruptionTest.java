@@ -20,7 +20,6 @@ import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.NoteStore;
-import io.convoy.migration.execution.triggers.RunTriggers;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KafkaStep;
@@ -76,9 +75,6 @@ class InterruptionTest {
     HoldService holds;
 
     @Inject
-    RunTriggers realTriggers;
-
-    @Inject
     NoteStore notes;
 
     private RunRig rig;
@@ -89,7 +85,6 @@ class InterruptionTest {
     void endRun() {
         holds.removeHold(HoldScope.parse("cluster:" + cluster), RunRig.ANN);
         rig.endAndCheckHistory();
-        rig.sendCommand(runs -> realTriggers.remove(rig.run));
         ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
@@ -231,9 +226,7 @@ class InterruptionTest {
             cluster = name;
             return RunRig.plan(name, steps);
         });
-        // The application's scheduler would adopt a run without a trigger, and apply its pending requests.
-        rig.sendCommand(
-                runs -> realTriggers.schedule(rig.run, rig.clock.instant().plus(Duration.ofDays(365))));
+
         rig.scripts.hasWorkInFlight = true;
         assertThat(poll()).isEqualTo(PollMode.PROCEED);
     }

@@ -39,6 +39,7 @@ import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.FiredTrigger;
+import io.convoy.migration.execution.triggers.ParkedTriggers;
 import io.convoy.migration.execution.triggers.RecordingRunTriggers;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
@@ -108,6 +109,9 @@ class WebhookRunTest {
     @Inject
     ShiftedClock clock;
 
+    @Inject
+    ParkedTriggers parked;
+
     @TempDir
     Path secrets;
 
@@ -145,8 +149,7 @@ class WebhookRunTest {
                 clock);
         runs = new RunService(store, confirmations, plans, new RunCommands(store, triggers, guards, clock), clock);
         run = QuarkusTransaction.requiringNew()
-                .call(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
-                .id();
+                .call(() -> parked.park(runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN)));
     }
 
     @AfterEach
@@ -157,6 +160,7 @@ class WebhookRunTest {
         QuarkusTransaction.requiringNew().run(() -> store.findRun(run)
                 .filter(left -> !left.state().isFinal())
                 .ifPresent(left -> store.writeState(left, new RunState.RolledBack(), clock.instant())));
+        parked.remove(run);
     }
 
     @Test
