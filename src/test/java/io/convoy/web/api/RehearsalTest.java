@@ -168,9 +168,10 @@ class RehearsalTest {
     void anUnfinishedRehearsalIsResetAndRepeated() {
         importCluster(", pretend-gate: Ready", "pretend").statusCode(200);
         String first = runUntil("WAITING_FOR_PERSON");
-        get("/api/v1/my-clusters?cluster=" + name)
+        // The state changes when the run reaches the gate, but the task appears only with the gate's first poll.
+        await().atMost(TIMEOUT).untilAsserted(() -> get("/api/v1/my-clusters?cluster=" + name)
                 .then()
-                .body("items[0].tasks.title", contains(startsWith("Rehearsal")));
+                .body("items[0].tasks.title", contains(startsWith("Rehearsal"))));
         importCluster("", StandInPlanner.STRATEGY)
                 .statusCode(409)
                 .body("problems[0].message", containsString("rehearsal --reset"));

@@ -43,7 +43,9 @@ final class PretendRun {
                 .statusCode(200);
         given().post("/api/v1/waves/pretended/start").then().statusCode(200);
         String runsPath = "/api/v1/runs?cluster=" + cluster;
-        await().atMost(Duration.ofMinutes(2)).until(() -> get(runsPath).path("items[0].id") != null);
+        // A run is pending until its first poll, and its page offers no pause before that.
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> "WAITING".equals(get(runsPath).path("items[0].state")));
         return get(runsPath).path("items[0].id");
     }
 }

@@ -119,10 +119,9 @@ class NotificationDeliveryTest {
     @AfterEach
     void cleanUp() {
         deleteRoutes();
-        fleet.endActiveRuns();
         // A run that a failed test leaves active would make every later test's change of the program fail.
-        inTransaction(() -> runStore.findActiveRun(new ClusterName(name))
-                .map(run -> runStore.writeState(run, new RunState.RolledBack(), clock.instant())));
+        fleet.adopt(new ClusterName(name));
+        fleet.endActiveRuns();
         chat.close();
     }
 
