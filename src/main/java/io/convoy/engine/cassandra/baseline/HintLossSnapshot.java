@@ -218,14 +218,23 @@ public record HintLossSnapshot(
         return countResetDeliveries(earlier, datacenter -> !datacenter.equals(ignoredDatacenter));
     }
 
+    /** Returns whether a process outside a datacenter has ended since the earlier snapshot. */
+    public boolean hasRestartSince(HintLossSnapshot earlier, String ignoredDatacenter) {
+        return streamEndedProcesses(earlier).anyMatch(node -> !node.datacenter().equals(ignoredDatacenter));
+    }
+
     private long countResetDeliveries(HintLossSnapshot earlier, Predicate<String> datacenters) {
-        return earlier.countersByHostId().entrySet().stream()
-                .filter(node -> findProcess(node.getKey(), node.getValue().startMillis())
-                        .isEmpty())
-                .map(Map.Entry::getValue)
+        return streamEndedProcesses(earlier)
                 .filter(node -> datacenters.test(node.datacenter()))
                 .mapToLong(node -> Math.max(0, -node.undelivered()))
                 .sum();
+    }
+
+    private Stream<NodeCounters> streamEndedProcesses(HintLossSnapshot earlier) {
+        return earlier.countersByHostId().entrySet().stream()
+                .filter(node -> findProcess(node.getKey(), node.getValue().startMillis())
+                        .isEmpty())
+                .map(Map.Entry::getValue);
     }
 
     /** Returns whether every write that a replica has missed since the earlier snapshot was stored as a hint. */

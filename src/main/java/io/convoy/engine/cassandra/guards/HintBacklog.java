@@ -35,6 +35,11 @@ record HintBacklog(long settled, long watermark, Instant watermarkAt, Optional<I
         return new HintBacklog(settled + hints, watermark, watermarkAt, caughtUpTo);
     }
 
+    /** A restart resets a node's count of written hints, so that newer hints would seem to lie below the watermark. */
+    HintBacklog withoutWatermark() {
+        return new HintBacklog(settled, Long.MAX_VALUE, watermarkAt, caughtUpTo);
+    }
+
     HintBacklog update(Reading reading) {
         long outstanding = reading.undelivered() - settled;
         if (outstanding < 0) {

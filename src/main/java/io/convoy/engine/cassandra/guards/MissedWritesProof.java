@@ -198,6 +198,9 @@ final class MissedWritesProof implements ClientGateProof {
             // The deletion guard still counts these hints as missing.
             backlog = backlog.plusSettled(unproven.countHintsDiscardedSince(reference, cutover.destination()));
         }
+        if (current.hasRestartSince(reference, cutover.destination())) {
+            backlog = backlog.withoutWatermark();
+        }
         backlog = backlog.update(reading);
         save(new Watch(current.withTime(unproven.observedAt()), backlog, Optional.empty()), context);
         if (!backlog.isDelivered(context.now())) {

@@ -263,6 +263,22 @@ class ClientGateProofsTest {
     }
 
     @Test
+    void aFreshHintIsAwaitedAfterAnotherNodesRestartAndMissedIfItNeverArrives() {
+        makeTheClusterLarge();
+        Node peer = ring.listNodes("dc_old").get(1);
+        peer.hintsWritten = 1;
+        peer.hintsDelivered = 1;
+        assertThat(poll()).isEmpty();
+
+        now = now.plus(Duration.ofMinutes(4));
+        peer.restart();
+        oldNode.hintsWritten++;
+
+        assertThat(poll()).asString().contains("still wait as hints");
+        assertThat(pollAfterAMinuteOfHints(0, 0)).asString().contains("never delivered");
+    }
+
+    @Test
     void theHintsForADepartedNodeCostALargeClusterNoComparison() {
         Node departing = addNodeElsewhere();
         removeWithHints(departing, 5);
