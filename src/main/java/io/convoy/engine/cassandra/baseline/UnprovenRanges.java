@@ -170,8 +170,9 @@ public final class UnprovenRanges {
 
     /** Records the start of a datacenter's first copy, which makes up for all earlier losses. */
     public void recordCopyStart(String datacenter) {
-        copiedFrom.putIfAbsent(datacenter, ring.at());
-        save();
+        if (copiedFrom.putIfAbsent(datacenter, ring.at()) == null) {
+            save();
+        }
     }
 
     /** Records a comparison of all ranges, which holds in both directions. */

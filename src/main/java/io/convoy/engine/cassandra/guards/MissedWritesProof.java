@@ -9,6 +9,7 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
+import io.convoy.migration.execution.notes.ImmutableNote;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -59,14 +60,20 @@ final class MissedWritesProof implements ClientGateProof {
      * @param recheck the comparison that is in progress
      */
     record Watch(
-            HintLossSnapshot reference, HintBacklog backlog, Optional<Recheck> recheck, Optional<Instant> coveredUpTo) {
+            HintLossSnapshot reference, HintBacklog backlog, Optional<Recheck> recheck, Optional<Instant> coveredUpTo)
+            implements ImmutableNote {
+
         Watch(HintLossSnapshot reference, HintBacklog backlog, Optional<Recheck> recheck) {
             this(reference, backlog, recheck, Optional.empty());
         }
     }
 
     /** A comparison that the proof has started, with the reason for it. */
-    record Recheck(List<String> keyspaces, boolean isFull, String reason) {}
+    record Recheck(List<String> keyspaces, boolean isFull, String reason) {
+        Recheck {
+            keyspaces = List.copyOf(keyspaces);
+        }
+    }
 
     MissedWritesProof(GuardClusterAccess clusterAccess, ComparisonBaselines baselines) {
         this.clusterAccess = clusterAccess;

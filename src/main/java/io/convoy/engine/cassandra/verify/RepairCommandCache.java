@@ -1,13 +1,14 @@
 package io.convoy.engine.cassandra.verify;
 
 import io.convoy.engine.cassandra.model.OwnedRange;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An LRU cache of the repair commands of keyspaces. A large ring has thousands of commands, and they are the same at
@@ -21,9 +22,13 @@ final class RepairCommandCache {
     private static final int MIN_ENTRIES = 12;
     private static final int MAX_COMMANDS = 50_000;
 
+    /** Before a withdrawal, the repair and the comparison of each keyspace take turns. */
+    private static final int MAX_ASSIGNMENTS = 2;
+
     private final Map<Key, List<RepairCommand>> commandsByKey = new LinkedHashMap<>(MAX_ENTRIES, 0.75f, true);
-    private @Nullable AssignmentKey assignedFor;
-    private List<CoordinatorRanges> assignment = List.of();
+    private final Deque<Assignment> assignments = new ArrayDeque<>();
+
+    private record Assignment(AssignmentKey key, List<CoordinatorRanges> ranges) {}
 
     /**
      * The inputs that determine a keyspace's repair commands.
@@ -36,13 +41,18 @@ final class RepairCommandCache {
     record AssignmentKey(
             List<String> hosts, Set<String> coordinators, Optional<RingBatch> batch, List<OwnedRange> ranges) {}
 
-    /** Keeps the latest assignment, because the next keyspace usually has the same replication. */
+    /** Keeps the latest assignments, because the next keyspace usually has the same replication. */
     synchronized List<CoordinatorRanges> getOrAssign(AssignmentKey key, Supplier<List<CoordinatorRanges>> factory) {
-        if (!key.equals(assignedFor)) {
-            assignment = factory.get();
-            assignedFor = key;
+        for (Assignment known : assignments) {
+            if (known.key().equals(key)) {
+                return known.ranges();
+            }
         }
-        return assignment;
+        assignments.addFirst(new Assignment(key, factory.get()));
+        if (assignments.size() > MAX_ASSIGNMENTS) {
+            assignments.removeLast();
+        }
+        return assignments.getFirst().ranges();
     }
 
     synchronized List<RepairCommand> getOrCreate(Key key, Supplier<List<RepairCommand>> factory) {
