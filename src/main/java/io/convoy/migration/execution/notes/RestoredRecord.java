@@ -2,6 +2,7 @@ package io.convoy.migration.execution.notes;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /**
  * Marks a run whose record comes from a backup. The run may have gone further before the restore, so for the rest of its
@@ -16,6 +17,10 @@ public record RestoredRecord(Instant at, boolean isCompared) {
 
     public static boolean existsIn(RunNotes notes) {
         return notes.find(KEY).isPresent();
+    }
+
+    public static Optional<Instant> findTime(RunNotes notes) {
+        return notes.find(KEY).map(RestoredRecord::at);
     }
 
     public static boolean awaitsComparison(RunNotes notes) {

@@ -159,8 +159,12 @@ class FreezeGaps {
         Instant requestedAt = freezes.find(scope.cluster().name())
                 .map(SchemaFreeze::requestedAt)
                 .orElse(scope.now());
+        // Jobs may have been refused since a restore, under a freeze that the backup does not show.
+        Instant refusedSince = RestoredRecord.findTime(scope.notes())
+                .filter(restoredAt -> cycle.isEmpty() && restoredAt.isBefore(requestedAt))
+                .orElse(requestedAt);
         scope.save(FreezeCycle.beginFreeze(
-                requestedAt,
+                refusedSince,
                 scope.longestFreeze(),
                 cycle.isEmpty() && scope.continuesFreeze() ? requestedAt : scope.now()));
         return Optional.empty();
