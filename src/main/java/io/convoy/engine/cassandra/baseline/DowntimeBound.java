@@ -11,9 +11,19 @@ public final class DowntimeBound {
     private DowntimeBound() {}
 
     public static boolean allowsFullPass(Cluster cluster, UnprovenRanges unproven) {
+        return allowsPasses(1, cluster, unproven);
+    }
+
+    /** A repair of all data builds the same trees as the comparison that follows it. */
+    public static boolean allowsRepairAndFullPass(Cluster cluster, UnprovenRanges unproven) {
+        return allowsPasses(2, cluster, unproven);
+    }
+
+    private static boolean allowsPasses(int passes, Cluster cluster, UnprovenRanges unproven) {
         return unproven.isSmallCluster()
                 && unproven.canCompareAllWithin(cluster.target()
                         .flatMap(target -> target.clients().longestDowntime())
-                        .orElse(DEFAULT));
+                        .orElse(DEFAULT)
+                        .dividedBy(passes));
     }
 }

@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.baseline;
 import io.convoy.common.base.ClusterName;
 import io.convoy.engine.cassandra.baseline.PossibleLoss.Cause;
 import io.convoy.engine.cassandra.baseline.PossibleLoss.Urgency;
+import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.notes.ImmutableNote;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -46,6 +47,8 @@ public final class UnprovenRanges {
         /** The move of clients, which in a large cluster leaves the less urgent losses for later. */
         CLIENTS,
         TRANSACTIONS,
+        /** The repair after the destination's joint failures, which a downtime may postpone. */
+        REPAIR,
         DELETION
     }
 
@@ -282,15 +285,27 @@ public final class UnprovenRanges {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the old nodes' failures that may have left an acknowledged write of the keyspace on a single replica. */
-    public JointFailures findJointFailures(WriteFlow flow, String keyspace, int replicas) {
+    /** Returns the datacenter's failures that may have left an acknowledged write of the keyspace on a single replica. */
+    public JointFailures findJointFailures(WriteFlow flow, String datacenter, Keyspace keyspace, Purpose purpose) {
         return new JointFailures(
                 losses.stream()
-                        .filter(loss -> loss.datacenter().equals(flow.origin()))
+                        .filter(loss -> loss.datacenter().equals(datacenter))
                         .toList(),
-                findProvenAt(flow, List.of(keyspace), Purpose.DELETION),
-                replicas,
-                isSmallCluster());
+                findProvenAt(flow, List.of(keyspace.name()), purpose),
+                keyspace.replication().replicasIn(datacenter),
+                isSmallCluster(),
+                datacenter.equals(flow.destination()));
+    }
+
+    /** Returns whether all nodes of a datacenter outside the flow may have failed together while its clients wrote. */
+    public boolean hasThirdDatacenterFailed(WriteFlow flow, List<String> keyspaces) {
+        Instant proven = findProvenAt(flow, keyspaces, Purpose.DELETION);
+        return losses.stream()
+                .filter(loss -> !loss.datacenter().equals(flow.origin())
+                        && !loss.datacenter().equals(flow.destination()))
+                .anyMatch(loss -> loss.cause() == Cause.LOST_COUNTERS
+                        && !loss.wasIdle()
+                        && loss.at().isAfter(proven));
     }
 
     public Optional<Instant> findCopyStart(String datacenter) {

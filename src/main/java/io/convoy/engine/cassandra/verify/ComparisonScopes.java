@@ -114,23 +114,35 @@ record ComparisonScopes(
                 ReplicaRepair.plan(
                         step,
                         unrepaired,
-                        covered.affectWholeRing(),
-                        mayHideMissedDeletions(unrepaired, unproven),
+                        selectNodesToRepair(scope, covered, unproven),
                         undersized,
                         unproven,
                         snapshot));
     }
 
-    /**
-     * Returns whether lost hints or commit logs may have held the deletion of a row that only one new replica has. A quorum
-     * without that replica agrees with the old side, so only a repair finds the row. A large cluster cannot afford one.
-     */
-    private boolean mayHideMissedDeletions(OpenLosses losses, UnprovenRanges unproven) {
-        return isPassShort(unproven)
-                && losses.losses().stream().anyMatch(PossibleLoss::canLoseWriteOnSeveralReplicas)
-                && SingleReplicaRows.load(context.notes(), step.source())
-                        .describe(step.keyspaces())
-                        .isPresent();
+    private Set<String> selectNodesToRepair(ComparisonScope scope, OpenLosses covered, UnprovenRanges unproven) {
+        CopyTrust trust = new CopyTrust(step, scope, this, context);
+        if (!step.keyspaces().stream().allMatch(trust::isCopyFinished)) {
+            return Set.of();
+        }
+        MinorityWrites writes = findMinorityWrites(covered, unproven);
+        return mustPostponeRepair(unproven) ? writes.selectFailedOrigins() : writes.selectNodes(context.direction());
+    }
+
+    private MinorityWrites findMinorityWrites(OpenLosses covered, UnprovenRanges unproven) {
+        return new MinorityWrites(covered, listKeyspaces().toList(), unproven, snapshot.ring());
+    }
+
+    private boolean mustPostponeRepair(UnprovenRanges unproven) {
+        return isStandstill() && !DowntimeBound.allowsRepairAndFullPass(context.cluster(), unproven);
+    }
+
+    /** The ranges then stay unproven, so that the next comparison repairs them. */
+    private boolean hasPostponedRepair(UnprovenRanges unproven) {
+        return mustPostponeRepair(unproven)
+                && !findMinorityWrites(findLosses(unproven, Purpose.DELETION), unproven)
+                        .selectNodes(context.direction())
+                        .isEmpty();
     }
 
     private boolean mayLackFailedWrites() {
@@ -222,14 +234,16 @@ record ComparisonScopes(
     void recordSuccess(ComparisonScope scope, Set<TablePart> acceptedParts) {
         Optional<UnprovenRanges> unproven = UnprovenRanges.find(context.notes());
         Instant start = scope.startSnapshot().at();
-        if (scope.previousStartedAt().isEmpty()) {
+        if (scope.previousStartedAt().isEmpty()
+                && unproven.filter(this::hasPostponedRepair).isEmpty()) {
             unproven.ifPresent(ranges -> ranges.recordFullComparison(flow(), step.keyspaces(), start));
         } else if (isStandstill()) {
             unproven.ifPresent(ranges ->
                     ranges.recordComparison(flow(), step.keyspaces(), start, Purpose.CLIENTS, Purpose.TRANSACTIONS));
             return;
         } else if (scope.isProvisional()) {
-            unproven.ifPresent(ranges -> ranges.recordComparison(flow(), step.keyspaces(), start, Purpose.CLIENTS));
+            unproven.ifPresent(ranges ->
+                    ranges.recordComparison(flow(), step.keyspaces(), start, Purpose.CLIENTS, Purpose.REPAIR));
             return;
         } else {
             unproven.ifPresent(ranges -> ranges.recordComparison(flow(), step.keyspaces(), start, Purpose.values()));

@@ -5,7 +5,6 @@ import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
-import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.run.StreamGate;
@@ -43,23 +42,21 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
      */
     private static final int TREE_LIMIT_FACTOR = 16;
 
-    /** Returns the repair that the losses and {@link ReplicaSizes} call for. A rollback has none, because its destination is not Convoy's copy. */
+    /** Returns the repair that the losses, {@link MinorityWrites} and {@link ReplicaSizes} call for. A rollback does not fill the new nodes. */
     static Optional<ReplicaRepair> plan(
             VerifyDatacenter step,
             OpenLosses losses,
-            boolean coversWholeRing,
-            boolean repairsAllRanges,
+            Set<String> nodesWithMinorityWrites,
             Set<String> undersizedNodes,
             UnprovenRanges unproven,
             RepairClusterSnapshot snapshot) {
         List<Keyspace> keyspaces = step.keyspaces().stream()
                 .flatMap(name -> snapshot.findKeyspace(name).stream())
                 .toList();
-        Set<String> failedSources = repairsAllRanges
-                ? listSources(losses.flow(), snapshot)
-                : coversWholeRing ? findFailedSources(keyspaces, losses.flow(), unproven, snapshot) : Set.of();
+
         Set<String> hostIds = snapshot.ring().peersIn(step.datacenter()).stream()
                 .map(Peer::hostId)
+                .filter(hostId -> losses.flow().destination().equals(step.datacenter()))
                 .filter(hostId -> undersizedNodes.contains(hostId)
                         || losses.losses().stream()
                                 .anyMatch(loss -> loss.datacenter().equals(step.datacenter())
@@ -67,13 +64,13 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
                                                 || (loss.needsRepair()
                                                         && loss.hostId().equals(hostId)))))
                 .collect(Collectors.toCollection(HashSet::new));
-        hostIds.addAll(failedSources);
-        if (hostIds.isEmpty() || !losses.flow().destination().equals(step.datacenter())) {
+        hostIds.addAll(nodesWithMinorityWrites);
+        if (hostIds.isEmpty()) {
             return Optional.empty();
         }
         long lostCopies = unproven.countLostStorages(step.source()) + unproven.countLostStorages(step.datacenter());
         Set<String> withSource = keyspaces.stream()
-                .filter(keyspace -> !failedSources.isEmpty()
+                .filter(keyspace -> !nodesWithMinorityWrites.isEmpty()
                         || lostCopies >= (keyspace.replication().replicasIn(step.datacenter()) + 1) / 2)
                 .map(Keyspace::name)
                 .collect(Collectors.toSet());
@@ -84,21 +81,6 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
                         .map(table -> keyspace.name() + "." + table.name()))
                 .toList();
         return Optional.of(new ReplicaRepair(hostIds, withSource, Optional.of(shortLived)));
-    }
-
-    private static Set<String> listSources(WriteFlow flow, RepairClusterSnapshot snapshot) {
-        return snapshot.ring().peersIn(flow.origin()).stream().map(Peer::hostId).collect(Collectors.toSet());
-    }
-
-    /** Old nodes that crash together can leave an acknowledged write on one replica, which a quorum read may leave out. */
-    private static Set<String> findFailedSources(
-            List<Keyspace> keyspaces, WriteFlow flow, UnprovenRanges unproven, RepairClusterSnapshot snapshot) {
-        Set<String> sources = listSources(flow, snapshot);
-        return keyspaces.stream()
-                .map(keyspace -> unproven.findJointFailures(
-                        flow, keyspace.name(), keyspace.replication().replicasIn(flow.origin())))
-                .flatMap(failures -> failures.selectNodes(sources).stream())
-                .collect(Collectors.toSet());
     }
 
     boolean isComplete(

@@ -107,12 +107,13 @@ class RepeatedComparisonTest {
     void newNodesThatFailedTogetherMayHaveLostWrites() {
         ring.nodes.stream().filter(node -> node.datacenter.equals(NEW)).forEach(node -> node.startMillis++);
 
-        assertThat(withdraw()).containsExactly(EVERY_TABLE);
+        assertThat(withdraw()).containsExactly("repair of dc_new,dc_old", EVERY_TABLE);
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1, 1", "3, 1, 0", "3, 2, 1", "5, 2, 0"})
-    void theRangesOfNewNodesAreComparedIfAQuorumOfTheReplicasRestartedTogether(int replicas, int restarts, int passes) {
+    @CsvSource({"1, 1, 1", "3, 1, 0", "3, 2, 2", "5, 2, 0"})
+    void theRangesOfNewNodesAreProvenAgainIfAQuorumOfTheReplicasRestartedTogether(
+            int replicas, int restarts, int passes) {
         IntStream.rangeClosed(3, 6).forEach(number -> ring.addNode("127.0.2." + number, NEW));
         ring.keyspaces.put("shop", perDatacenter(OLD, 3, NEW, replicas));
         compare(FIRST);

@@ -48,9 +48,13 @@ final class ChangedAddressScenarios {
         VerifyDatacenter verify = new VerifyDatacenter(NEW, OLD, List.of("bulk"));
         VerifyDatacenterHandler handler =
                 new VerifyDatacenterHandler(rig.connections(), new InMemoryComparisonBaselines());
-        rig.completeStep(handler, verify);
-        restartFirstNodeAt(original);
-        assertThat(rig.continueUntil(handler, verify, outcome -> true)).isInstanceOf(Outcome.Done.class);
+        // The shared rig has recorded killed nodes, which would add a repair.
+        try (CassandraRig undisturbed = new CassandraRig(TestLab.CLUSTER, move.oldAddresses())) {
+            undisturbed.completeStep(handler, verify);
+            restartFirstNodeAt(original);
+            assertThat(undisturbed.continueUntil(handler, verify, outcome -> true))
+                    .isInstanceOf(Outcome.Done.class);
+        }
     }
 
     private void restartFirstNodeAt(String address) throws IOException {

@@ -127,12 +127,14 @@ final class VerificationScenarios {
     }
 
     void verifyBesideTemporaryTables() {
-        try (TemporaryTableJob job = TemporaryTableJob.startIn("bulk")) {
+        // The shared rig has recorded killed nodes. They call for a repair, and this job takes no permits.
+        try (CassandraRig undisturbed = new CassandraRig(TestLab.CLUSTER, move.oldAddresses());
+                TemporaryTableJob job = TemporaryTableJob.startIn("bulk")) {
             await().atMost(Duration.ofMinutes(3)).until(() -> job.changeCount() > 0);
             int enough = job.changeCount() + 4;
             while (job.changeCount() < enough) {
                 List<String> evidence =
-                        rig.completeStep(createHandler(), new VerifyDatacenter(NEW, OLD, List.of("bulk")));
+                        undisturbed.completeStep(createHandler(), new VerifyDatacenter(NEW, OLD, List.of("bulk")));
 
                 assertThat(evidence).anyMatch(line -> line.contains("bulk"));
             }
