@@ -45,7 +45,9 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         /** The server runs but does not serve requests. */
         LOOKS,
         /** The server serves requests, but runs standalone or in an ensemble whose members are not the new servers. */
-        MISCONFIGURED
+        MISCONFIGURED,
+        /** The anchor was deleted with its data, and no ensemble has filled it again. */
+        EMPTY
     }
 
     /** A new server and its current state. */
@@ -132,7 +134,8 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         if (!observers.isEmpty()) {
             return new ForkAction.Correct(observers);
         }
-        List<PlannedServer> stopped = selectServers(member -> member.hasState(ForkState.STOPPED));
+        List<PlannedServer> stopped =
+                selectServers(member -> member.hasState(ForkState.STOPPED) || member.hasState(ForkState.EMPTY));
         return stopped.isEmpty() ? awaitLeader() : new ForkAction.Start(stopped.get(0));
     }
 
@@ -143,6 +146,12 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
      */
     private ForkAction formFirstQuorum() {
         ForkServer anchor = anchor();
+        if (anchor.hasState(ForkState.EMPTY)) {
+            return new ForkAction.Refuse(anchor.server().node()
+                    + " has lost its data, and the other new servers may lack the latest writes. Create it again with its"
+                    + " first zoo.cfg, so that it observes the source's ensemble. Use the new file only if their logs show"
+                    + " that the new servers have had a leader. The fork then continues");
+        }
         List<PlannedServer> notYetStopped = selectServers(
                 member -> !member.equals(anchor) && !member.hasState(ForkState.STOPPED) && !isRestarted(member));
         if (!notYetStopped.isEmpty()) {

@@ -58,19 +58,36 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
      * @param restarting the id of the last server that still serves the brokers, set when the operator is asked to
      *     restart it. It is stored because the whole restart may happen unobserved between two polls.
      * @param electingSince the time since which the running servers have had no leader
+     * @param isAnchorEmpty whether the anchor was absent, and has not served requests since
      */
-    record ForkProgress(Set<Integer> servers, Optional<Integer> restarting, Optional<Instant> electingSince) {
+    record ForkProgress(
+            Set<Integer> servers,
+            Optional<Integer> restarting,
+            Optional<Instant> electingSince,
+            Optional<Boolean> isAnchorEmpty) {
 
-        private static final ForkProgress NONE = new ForkProgress(Set.of(), Optional.empty(), Optional.empty());
+        private static final ForkProgress NONE =
+                new ForkProgress(Set.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
         private ForkProgress withRestarted(PlannedServer server) {
             Set<Integer> restartedIds = new TreeSet<>(servers);
             restartedIds.add(server.id());
-            return new ForkProgress(restartedIds, restarting, electingSince);
+            return new ForkProgress(restartedIds, restarting, electingSince, isAnchorEmpty);
         }
 
         private ForkProgress withElectingSince(Optional<Instant> electionStart) {
-            return new ForkProgress(servers, restarting, electionStart);
+            return new ForkProgress(servers, restarting, electionStart, isAnchorEmpty);
+        }
+
+        private ForkProgress withAnchor(ProvisionState provisioned, ForkState running) {
+            boolean isFilled = running == ForkState.OBSERVES || running == ForkState.VOTES;
+            return new ForkProgress(
+                    servers,
+                    restarting,
+                    electingSince,
+                    provisioned instanceof ProvisionState.Absent
+                            ? Optional.of(true)
+                            : isAnchorEmpty.filter(empty -> !isFilled));
         }
     }
 
@@ -101,6 +118,10 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                     server,
                     readForkState(
                             commands, step, server, state, progress.servers().contains(server.id())));
+            if (members.isEmpty()) {
+                progress = progress.withAnchor(state, member.state());
+                member = progress.isAnchorEmpty().orElse(false) ? new ForkServer(server, ForkState.EMPTY) : member;
+            }
             members.add(member);
             if (progress.restarting().equals(Optional.of(server.id())) && !member.hasState(ForkState.OBSERVES)) {
                 progress = progress.withRestarted(server);
@@ -173,7 +194,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
             ProvisionState state = provisioner.stop(ForkOrders.buildOrder(context.cluster(), step, stop.server()));
             if (state instanceof ProvisionState.ActionRequired) {
                 memory.set(new ForkProgress(
-                        progress.servers(), Optional.of(stop.server().id()), Optional.empty()));
+                        progress.servers(), Optional.of(stop.server().id()), Optional.empty(), Optional.empty()));
                 return instructions.askToRestartAnchor(stop.server());
             }
             return toOutcome("Stopping", stop.server(), state);

@@ -72,6 +72,14 @@ class EnsembleForkTest {
     }
 
     @Test
+    void anEmptyAnchorStartsOnlyIfALeaderCanFillIt() {
+        assertThat(next(Set.of(2), ForkState.EMPTY, ForkState.LOOKS, ForkState.STOPPED))
+                .isInstanceOf(ForkAction.Refuse.class);
+        assertThat(next(Set.of(1, 2, 3), ForkState.EMPTY, ForkState.VOTES, ForkState.VOTES))
+                .isEqualTo(new ForkAction.Start(server(1)));
+    }
+
+    @Test
     void nothingIsStoppedWhileTheAnchorLags() {
         assertThat(next(ForkState.LOOKS, ForkState.OBSERVES, ForkState.OBSERVES))
                 .isInstanceOf(ForkAction.Refuse.class);

@@ -96,11 +96,27 @@ class ManualForkTest {
 
     @Test
     void doesNotStopAServerAgainThatTheOperatorRestartedBetweenTwoPolls() {
-        memory = new StepMemory<>(Optional.of(new ForkProgress(Set.of(), Optional.of(4), Optional.empty())));
+        memory = new StepMemory<>(
+                Optional.of(new ForkProgress(Set.of(), Optional.of(4), Optional.empty(), Optional.empty())));
 
         assertThat(advance(0)).isInstanceOf(Outcome.Waiting.class);
         assertThat(advance(29)).isInstanceOf(Outcome.Waiting.class);
         assertThat(instructions(advance(30))).contains("found no leader", "old server lines");
+    }
+
+    @Test
+    void anAnchorThatWasDeletedIsNotStartedWithItsEmptyDisk() {
+        for (ProvisionState next : List.of(
+                new ProvisionState.Absent(),
+                new ProvisionState.Stopped("127.0.0.1"),
+                new ProvisionState.Present("127.0.0.1"))) {
+            state = next;
+
+            assertThat(advance(0))
+                    .isInstanceOf(Outcome.Blocked.class)
+                    .asString()
+                    .contains("zookeeper-4 has lost its data");
+        }
     }
 
     @Test
@@ -154,7 +170,8 @@ class ManualForkTest {
                 .orElseThrow();
 
         assertThat(advance(0)).isInstanceOf(Outcome.Waiting.class);
-        assertThat(memory.get()).contains(new ForkProgress(Set.of(4), Optional.empty(), Optional.of(START)));
+        assertThat(memory.get())
+                .contains(new ForkProgress(Set.of(4), Optional.empty(), Optional.of(START), Optional.empty()));
     }
 
     private static String instructions(Outcome outcome) {
