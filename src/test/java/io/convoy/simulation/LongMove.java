@@ -43,6 +43,7 @@ public final class LongMove {
     private static final Duration ANSWER_DELAY_IN_DOWNTIME = Duration.ofMinutes(1);
 
     private static final Duration LONGEST_SKIP_FOR_PEOPLE = Duration.ofMinutes(30);
+    private static final Duration SHORTEST_STALL = Duration.ofMinutes(5);
     private static final Duration REVIEW_INTERVAL = Duration.ofMinutes(20);
     private static final Duration LONGEST_OBJECTION = Duration.ofDays(3);
     private static final Duration LONGEST_MOVE = Duration.ofDays(200);
@@ -294,6 +295,14 @@ public final class LongMove {
         Duration idleTime = nextCompletion
                 .map(end -> Duration.between(now, end).plus(interval.dividedBy(2)))
                 .orElse(world.backOff(since(changedAt)));
+        // A step that continues at once after a short operation is not idle, so a long skip would invent a stall.
+        if (previous.isPresent()
+                && nextCompletion.isEmpty()
+                && !tables.nextPollAt.isAfter(now)
+                && idleTime.compareTo(SHORTEST_STALL) >= 0) {
+            changedAt = now;
+            return;
+        }
         Duration limit = question == null ? world.longestSkip() : LONGEST_SKIP_FOR_PEOPLE;
         tables.nextPollAt = now.plus(max(interval, idleTime.compareTo(limit) < 0 ? idleTime : limit));
     }
