@@ -90,7 +90,11 @@ public record ComparisonMemory(
     static ComparisonMemory load(StepMemory<ComparisonMemory> memory, Instant now) {
         return memory.get()
                 .filter(stored -> stored.scope().isPresent() || !stored.isLongInterrupted(now))
-                .orElseGet(() -> new ComparisonMemory(Map.of(), Map.of(), Map.of(), Map.of(), now));
+                .orElseGet(() -> startAt(now));
+    }
+
+    static ComparisonMemory startAt(Instant now) {
+        return new ComparisonMemory(Map.of(), Map.of(), Map.of(), Map.of(), now);
     }
 
     /** Returns whether the last poll is so old that a node may since have been down for the whole hint window. */

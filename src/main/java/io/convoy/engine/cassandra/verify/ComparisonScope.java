@@ -92,6 +92,20 @@ record ComparisonScope(
                 covered.isEmpty() ? Optional.empty() : Optional.of(covered.describe()));
     }
 
+    ComparisonScope withoutSampling() {
+        return new ComparisonScope(
+                startSnapshot,
+                previousStartedAt,
+                nodesWithPossibleLoss,
+                fullyComparedKeyspaces,
+                fullyComparedTables,
+                scannedTables,
+                provisional,
+                Optional.of(true),
+                repair,
+                losses);
+    }
+
     boolean isProvisional() {
         return provisional.orElse(false);
     }

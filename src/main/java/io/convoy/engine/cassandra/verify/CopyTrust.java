@@ -85,7 +85,19 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
 
     /** A repair within a sample would hide a faulty copy, and leave the rest of it as it is. */
     boolean canRepairMissedCounters(String keyspace) {
-        return isCopyFinished(keyspace) && !step.percent().orElse(Map.of()).containsKey(keyspace);
+        return isCopyFinished(keyspace) && !isSampled(keyspace);
+    }
+
+    /** Returns whether rows of a sample differ after a recorded event, which has then probably affected other parts too. */
+    boolean hasSampleFoundLoss(Map<TablePart, SubrangeProgress> parts) {
+        return parts.entrySet().stream()
+                        .anyMatch(part -> isSampled(part.getKey().keyspace())
+                                && !part.getValue().differingKeys().isEmpty())
+                && !scopes.readOpenLosses().isEmpty();
+    }
+
+    private boolean isSampled(String keyspace) {
+        return PartSelection.of(step, Optional.of(scope), keyspace).percent().isPresent();
     }
 
     /**
@@ -97,9 +109,7 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
     boolean canRepairMissedRows(String keyspace, boolean keepsTombstones, OpenLosses open) {
         return open.losses().stream().anyMatch(loss -> keepsTombstones || isLostSource(loss))
                 && isCopyFinished(keyspace)
-                && PartSelection.of(step, Optional.of(scope), keyspace)
-                        .percent()
-                        .isEmpty();
+                && !isSampled(keyspace);
     }
 
     /** Returns the time before which a write had to arrive by the copy, so that no lost hint explains its absence. */
@@ -149,9 +159,7 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
     boolean mayLackFailedWrites(Keyspace keyspace, Supplier<List<Peer>> replicas, OpenLosses open) {
         if (!SkippedSources.doesComparisonHideDisagreement(keyspace, step.source())
                 || !isCopyFinished(keyspace.name())
-                || PartSelection.of(step, Optional.of(scope), keyspace.name())
-                        .percent()
-                        .isPresent()) {
+                || isSampled(keyspace.name())) {
             return false;
         }
         Set<String> skipped =

@@ -137,6 +137,12 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
             if (truncation.isPresent()) {
                 return truncation.get();
             }
+            if (trust.hasSampleFoundLoss(comparison.toMemory().openParts())) {
+                memory.set(ComparisonMemory.startAt(context.now()).withScope(scope.withoutSampling()));
+                return Outcome.waiting(
+                        "Rows of the sample differ after a possible loss of writes, so the comparison starts again without sampling",
+                        RETRY_INTERVAL);
+            }
             Incident.recordOnce(
                     context.notes(),
                     "The comparison in step " + context.step() + " failed: " + failed.reason(),
