@@ -12,6 +12,7 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepTrait;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
@@ -75,15 +76,14 @@ final class RestoredRunCheck implements StepPrecondition {
     }
 
     private static boolean precedesNewNodes(Position position) {
-        return position.step()
-                < IntStream.range(0, position.plan().steps().size())
-                        .filter(index -> position.plan()
-                                .outline()
-                                .traitsAt(index)
-                                .find(StepTrait.AddsNodes.class)
-                                .isPresent())
-                        .findFirst()
-                        .orElse(-1);
+        return !listNewDatacenters(position.startedSteps(Step.class))
+                .containsAll(listNewDatacenters(position.laterSteps(Step.class)));
+    }
+
+    private static List<String> listNewDatacenters(Stream<Step> steps) {
+        return steps.flatMap(step -> step.traits().stream(StepTrait.AddsNodes.class))
+                .map(StepTrait.AddsNodes::datacenter)
+                .toList();
     }
 
     private static boolean precedesFirstGate(Position position) {
@@ -96,7 +96,9 @@ final class RestoredRunCheck implements StepPrecondition {
     }
 
     private Optional<Outcome> compareWithCluster(Position position, StepContext context) {
-        if (!RestoredRecord.awaitsComparison(context.notes())) {
+        // Nodes that were ordered after the backup may join while the operator checks the clients.
+        boolean mayNodesJoin = askForClients(position, context).isPresent() && precedesNewNodes(position);
+        if (!RestoredRecord.awaitsComparison(context.notes()) && !mayNodesJoin) {
             return Optional.empty();
         }
         Optional<Outcome> obstacle = findMismatch(position, context)
@@ -108,10 +110,7 @@ final class RestoredRunCheck implements StepPrecondition {
                                 + ". If the move went on after the backup, end the run with convoy abandon. Otherwise correct the cluster, or use convoy amend",
                         List.of(RestoredRecord.toObjection(context.notes())),
                         POLL_INTERVAL));
-        // Nodes that were ordered after the backup may join while the operator checks the clients.
-        if (obstacle.isEmpty()
-                && !(precedesNewNodes(position)
-                        && askForClients(position, context).isPresent())) {
+        if (obstacle.isEmpty() && !mayNodesJoin) {
             RestoredRecord.markCompared(context.notes());
         }
         return obstacle;
