@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Detects stream limits that were changed after the backup. The new nodes have inherited the old nodes' limits, and a rebuild
@@ -42,15 +43,32 @@ final class ForgottenStreamLimitProbe implements ForgottenLeaseProbe {
                 .toList();
     }
 
+    @Override
+    public List<String> listUnreadNodes(Cluster cluster, Position position) {
+        List<String> recorded =
+                leases.listLeases(cluster.name()).stream().map(Lease::location).toList();
+        return position.remainingSteps(CassandraStep.RebuildDatacenter.class)
+                .flatMap(step -> listUnreadNodes(cluster, step))
+                .filter(node -> !recorded.contains(node))
+                .toList();
+    }
+
+    /** One new node is enough to tell the original values. */
+    private Stream<String> listUnreadNodes(Cluster cluster, CassandraStep.RebuildDatacenter step) {
+        NodeResponses<Map<String, Double>> inherited = readLimits(cluster, step.datacenter());
+        return (inherited.results().isEmpty() ? inherited : readLimits(cluster, step.source()))
+                .failures().keySet().stream();
+    }
+
     private Optional<String> compareSides(Cluster cluster, CassandraStep.RebuildDatacenter step) {
         List<Lease> recorded = leases.listLeases(cluster.name());
         Collection<Map<String, Double>> inherited =
-                readLimits(cluster, step.datacenter()).values();
+                readLimits(cluster, step.datacenter()).results().values();
         if (inherited.isEmpty()) {
             return Optional.empty();
         }
         Set<String> changed = new TreeSet<>();
-        readLimits(cluster, step.source()).forEach((node, limits) -> {
+        readLimits(cluster, step.source()).results().forEach((node, limits) -> {
             Map<String, Double> unrecorded = new HashMap<>(limits);
             recorded.stream()
                     .filter(lease -> lease.location().equals(node))
@@ -73,14 +91,13 @@ final class ForgottenStreamLimitProbe implements ForgottenLeaseProbe {
                         == Math.round(originals.getOrDefault(limit.getKey(), limit.getValue())));
     }
 
-    private Map<String, Map<String, Double>> readLimits(Cluster cluster, String datacenter) {
+    private NodeResponses<Map<String, Double>> readLimits(Cluster cluster, String datacenter) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
         return NodeResponses.queryAll(
-                        Ring.of(clusterConnections).peersIn(datacenter).stream()
-                                .map(Peer::address)
-                                .toList(),
-                        node -> new NodeStreamLimits(clusterConnections, node).readLimits(),
-                        connections.executor())
-                .results();
+                Ring.of(clusterConnections).peersIn(datacenter).stream()
+                        .map(Peer::address)
+                        .toList(),
+                node -> new NodeStreamLimits(clusterConnections, node).readLimits(),
+                connections.executor());
     }
 }

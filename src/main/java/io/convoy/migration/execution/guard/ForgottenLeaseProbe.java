@@ -12,4 +12,9 @@ public interface ForgottenLeaseProbe {
 
     /** Returns sentences that name such settings and say how to reset them. Throws an exception if the cluster cannot be read. */
     List<String> describeForgottenLeases(Cluster cluster, Position position);
+
+    /** Lists the addresses of the nodes that cannot be read, and whose settings the run has yet to store as the originals. */
+    default List<String> listUnreadNodes(Cluster cluster, Position position) {
+        return List.of();
+    }
 }

@@ -3,6 +3,7 @@ package io.convoy.migration.execution.guard;
 import io.convoy.common.base.Texts;
 import io.convoy.common.database.DatabaseFailure;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftChecker;
@@ -101,19 +102,54 @@ final class RestoredRunCheck implements StepPrecondition {
         if (!RestoredRecord.awaitsComparison(context.notes()) && !mayNodesJoin) {
             return Optional.empty();
         }
-        Optional<Outcome> obstacle = findMismatch(position, context)
-                .or(() -> findUnseenRisk(position))
-                .flatMap(mismatch -> StepObjections.raise(
-                        RunCode.RESTORED_RUN_DIFFERS,
-                        context,
-                        "The run was restored from a backup, and " + mismatch
-                                + ". If the move went on after the backup, end the run with convoy abandon. Otherwise correct the cluster, or use convoy amend",
-                        List.of(RestoredRecord.toObjection(context.notes())),
-                        POLL_INTERVAL));
+        Optional<Outcome> obstacle = findObstacle(position, context);
         if (obstacle.isEmpty() && !mayNodesJoin) {
             RestoredRecord.markCompared(context.notes());
         }
         return obstacle;
+    }
+
+    private Optional<Outcome> findObstacle(Position position, StepContext context) {
+        try {
+            return findMismatch(position, context)
+                    .or(() -> findUnseenRisk(position))
+                    .flatMap(mismatch -> reportMismatch(mismatch, context))
+                    .or(() -> awaitUnreadNodes(position, context));
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.findIn(e).isPresent()) {
+                throw e;
+            }
+            return reportMismatch("its cluster cannot be read: " + e.getMessage(), context);
+        }
+    }
+
+    private static Optional<Outcome> reportMismatch(String mismatch, StepContext context) {
+        return StepObjections.raise(
+                RunCode.RESTORED_RUN_DIFFERS,
+                context,
+                "The run was restored from a backup, and " + mismatch
+                        + ". If the move went on after the backup, end the run with convoy abandon. Otherwise correct the cluster, or use convoy amend",
+                List.of(RestoredRecord.toObjection(context.notes())),
+                POLL_INTERVAL);
+    }
+
+    /** A node that is only cut off keeps its temporary settings, unlike one that restarts or is lost. */
+    private Optional<Outcome> awaitUnreadNodes(Position position, StepContext context) {
+        List<String> nodes = leaseProbes.stream()
+                .flatMap(probe -> probe.listUnreadNodes(context.cluster(), position).stream())
+                .filter(node -> !LostNode.isLostAddress(context.notes(), node))
+                .distinct()
+                .toList();
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        return StepObjections.raise(
+                RunCode.NODES_UNREADABLE,
+                context,
+                "Nodes that do not answer may have temporary settings that the backup of this run does not know. The run continues when "
+                        + Texts.abbreviateList(nodes, 20) + " can be read, or have been declared lost",
+                List.of(RestoredRecord.toObjection(context.notes())),
+                POLL_INTERVAL);
     }
 
     /** The comparison misses nodes that were created after the backup and are not in use yet, and no undo would delete them. */
@@ -124,25 +160,18 @@ final class RestoredRunCheck implements StepPrecondition {
     }
 
     private Optional<String> findMismatch(Position position, StepContext context) {
-        try {
-            List<String> differences = Stream.concat(
-                            drift.findUnacceptedDrift(context.run()).stream(),
-                            probes.stream().flatMap(probe -> probe.findLaterProgress(position, context).stream()))
-                    .map(Difference::toString)
-                    .toList();
-            List<String> findings = new ArrayList<>();
-            if (!differences.isEmpty()) {
-                findings.add(Texts.abbreviateList(differences, 5));
-            }
-            leaseProbes.forEach(probe -> findings.addAll(probe.describeForgottenLeases(context.cluster(), position)));
-            return findings.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("its cluster is not at this step: " + String.join(". ", findings));
-        } catch (RuntimeException e) {
-            if (DatabaseFailure.findIn(e).isPresent()) {
-                throw e;
-            }
-            return Optional.of("its cluster cannot be read: " + e.getMessage());
+        List<String> differences = Stream.concat(
+                        drift.findUnacceptedDrift(context.run()).stream(),
+                        probes.stream().flatMap(probe -> probe.findLaterProgress(position, context).stream()))
+                .map(Difference::toString)
+                .toList();
+        List<String> findings = new ArrayList<>();
+        if (!differences.isEmpty()) {
+            findings.add(Texts.abbreviateList(differences, 5));
         }
+        leaseProbes.forEach(probe -> findings.addAll(probe.describeForgottenLeases(context.cluster(), position)));
+        return findings.isEmpty()
+                ? Optional.empty()
+                : Optional.of("its cluster is not at this step: " + String.join(". ", findings));
     }
 }

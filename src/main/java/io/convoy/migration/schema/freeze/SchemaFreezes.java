@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -86,11 +87,21 @@ public class SchemaFreezes {
 
     /** Lists the reachable nodes whose guardrails refuse schema changes, although Convoy has stored no original values for them. */
     public List<String> listNodesFrozenWithoutOriginals(Cluster cluster) {
+        return listNodesWithoutOriginals(
+                cluster, node -> node.enforced() && !node.settings().isEmpty());
+    }
+
+    public List<String> listUnreachableNodesWithoutOriginals(Cluster cluster) {
+        return listNodesWithoutOriginals(
+                cluster, node -> node.unreachableReason().isPresent());
+    }
+
+    private List<String> listNodesWithoutOriginals(Cluster cluster, Predicate<NodeGuardrails> condition) {
         Set<String> stored = listOriginals(cluster.name()).stream()
                 .map(NodeGuardrails.GuardrailSetting::node)
                 .collect(Collectors.toSet());
         return guardrails.readGuardrails(cluster).stream()
-                .filter(node -> node.enforced() && !node.settings().isEmpty() && !stored.contains(node.node()))
+                .filter(node -> condition.test(node) && !stored.contains(node.node()))
                 .map(NodeGuardrails::node)
                 .toList();
     }
