@@ -141,6 +141,13 @@ public record HintLossSnapshot(
         return Optional.ofNullable(countersByHostId().get(hostId)).filter(node -> node.startMillis() == startMillis);
     }
 
+    /** Returns false only if the datacenter's nodes have counted no client's write since their start. */
+    public boolean mayHaveCoordinatedWrites(String datacenter) {
+        return countersByHostId().values().stream()
+                .anyMatch(node -> node.datacenter().equals(datacenter)
+                        && !node.clientWrites().equals(Optional.of(0L)));
+    }
+
     Map<String, Long> startTimesIn(String datacenter) {
         Map<String, Long> result = new HashMap<>(startTimes);
         countersByHostId().forEach((hostId, node) -> {

@@ -36,6 +36,11 @@ final class AvailabilityProof implements ClientGateProof {
     }
 
     @Override
+    public boolean appliesToForgottenGates() {
+        return true;
+    }
+
+    @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
         String destination = cutover.destination();

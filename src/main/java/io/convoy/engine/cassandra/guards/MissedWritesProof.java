@@ -96,6 +96,11 @@ final class MissedWritesProof implements ClientGateProof {
     }
 
     @Override
+    public boolean appliesToForgottenGates() {
+        return true;
+    }
+
+    @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
         Optional<Watch> stored = context.notes().find(noteKey(context)).filter(watch -> !cutover.isRollback());
@@ -105,7 +110,7 @@ final class MissedWritesProof implements ClientGateProof {
             return Optional.empty();
         }
         if (cutover.isRollback()) {
-            return new RollbackCatchUp(cutover, clusterAccess, context).check();
+            return new RollbackCatchUp(cutover, clusterAccess, baselines, context).check();
         }
         Optional<Recheck> recheck = stored.flatMap(Watch::recheck);
         Optional<Outcome> comparing = recheck.flatMap(started ->

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.DowntimeBound;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
@@ -9,24 +10,33 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps clients from returning to old replicas that have missed their writes. A rollback may be an escape, so every wait
  * but that for a short comparison offers the waiver with which an operator accepts the missed writes.
  */
-record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, StepContext context) {
+record RollbackCatchUp(
+        ClientCutover cutover, GuardClusterAccess clusterAccess, ComparisonBaselines baselines, StepContext context) {
 
     Optional<Outcome> check() {
-        if (UnprovenRanges.find(context.notes()).isEmpty()) {
+        boolean isForgotten = mayHaveForgottenComparison();
+        if (!isForgotten && UnprovenRanges.find(context.notes()).isEmpty()) {
             return Optional.empty();
         }
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        if (isForgotten
+                && cutover.comparison().keyspaces().stream()
+                        .allMatch(keyspace -> ClientCutover.isManaged(keyspace, context)
+                                || layout.countReplicas(keyspace, cutover.origin()) == 0)) {
+            return Optional.empty();
+        }
         Ring ring = layout.ring();
         HintLossSnapshot reading =
                 clusterAccess.readHintLossSnapshot(context.cluster(), ring.addresses(), context.now());
@@ -39,9 +49,10 @@ record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, 
                 .toList();
         // A datacenter of which no node answers may have taken writes since its last reading.
         boolean isUnused = newNodes.stream().anyMatch(node -> reading.hasNode(node.hostId()))
-                && unproven.isIdleSince(
-                        cutover.origin(),
-                        unproven.findCopyStart(cutover.origin()).orElse(Instant.EPOCH));
+                && unproven.findCopyStart(cutover.origin())
+                        .map(start -> unproven.isIdleSince(cutover.origin(), start))
+                        .orElse(isForgotten)
+                && !(isForgotten && reading.mayHaveCoordinatedWrites(cutover.origin()));
         if (newNodes.isEmpty() || isUnused) {
             return Optional.empty();
         }
@@ -56,18 +67,31 @@ record RollbackCatchUp(ClientCutover cutover, GuardClusterAccess clusterAccess, 
         }
         ClientCutover extended = cutover.withLateKeyspaces(layout, context);
         OpenLosses due = extended.findLosses(unproven, layout).selectDueForReturningClients(unproven.isSmallCluster());
-        if (due.isEmpty()) {
+        if (due.isEmpty() && !isForgotten) {
             return Optional.empty();
         }
         boolean isShort = DowntimeBound.allowsFullPass(context.cluster(), unproven);
-        boolean isFull = !due.selectDueForClients(unproven.isSmallCluster()).equals(due);
-        return compare(extended.comparison().keyspaces(), due, isFull, downNodes)
+        String reason =
+                isForgotten ? "No earlier comparison covers every row" : due.describe() + " since the last comparison";
+        boolean isFull = isForgotten
+                || !due.selectDueForClients(unproven.isSmallCluster()).equals(due);
+        return compare(extended.comparison().keyspaces(), reason, isFull, downNodes)
                 .map(outcome ->
                         !isShort && outcome instanceof Outcome.Waiting waiting ? offerWaiver(waiting) : outcome);
     }
 
-    private Optional<Outcome> compare(List<String> keyspaces, OpenLosses due, boolean isFull, List<Peer> downNodes) {
-        String reason = due.describe() + " since the last comparison";
+    /** A backup from before the first comparison cannot tell what the old replicas have missed since. */
+    private boolean mayHaveForgottenComparison() {
+        return RestoredRecord.existsIn(context.notes())
+                && baselines
+                        .findOldestBaseline(
+                                context.cluster().name(),
+                                cutover.origin(),
+                                Set.copyOf(cutover.comparison().keyspaces()))
+                        .isEmpty();
+    }
+
+    private Optional<Outcome> compare(List<String> keyspaces, String reason, boolean isFull, List<Peer> downNodes) {
         List<String> missing = downNodes.stream()
                 .filter(node -> node.datacenter().equals(cutover.destination()))
                 .map(Peer::address)

@@ -24,6 +24,11 @@ public interface ClientGateProof extends OrderedCheck {
      */
     boolean appliesTo(ClientGate gate, Position position);
 
+    /** Returns whether this proof also protects {@link ForgottenGates}. It must then cope with a gate that was never reached. */
+    default boolean appliesToForgottenGates() {
+        return false;
+    }
+
     /**
      * Checks the condition on the cluster. A failed read throws an exception, which closes the gate. State that must
      * last until the next poll belongs in {@code context.notes()}.

@@ -122,7 +122,7 @@ public class ClientGates {
         return Optional.empty();
     }
 
-    private static Optional<Outcome> checkSafely(
+    static Optional<Outcome> checkSafely(
             ClientGateProof proof, ClientGate gate, Position position, StepContext context) {
         try {
             return proof.check(gate, position, context);
@@ -165,7 +165,7 @@ public class ClientGates {
                 blocked.checkAgainAfter());
     }
 
-    private static Outcome.NeedsOperator toNeedsOperator(Outcome obstacle, GateClosure closure) {
+    static Outcome.NeedsOperator toNeedsOperator(Outcome obstacle, GateClosure closure) {
         if (obstacle instanceof Outcome.NeedsOperator needsOperator) {
             return needsOperator;
         }

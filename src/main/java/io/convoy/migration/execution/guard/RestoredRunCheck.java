@@ -36,11 +36,17 @@ final class RestoredRunCheck implements StepPrecondition {
     private final DriftChecker drift;
     private final List<RestoreProbe> probes;
     private final List<ForgottenLeaseProbe> leaseProbes;
+    private final ForgottenGates gates;
 
-    RestoredRunCheck(DriftChecker drift, @All List<RestoreProbe> probes, @All List<ForgottenLeaseProbe> leaseProbes) {
+    RestoredRunCheck(
+            DriftChecker drift,
+            @All List<RestoreProbe> probes,
+            @All List<ForgottenLeaseProbe> leaseProbes,
+            ForgottenGates gates) {
         this.drift = drift;
         this.probes = probes;
         this.leaseProbes = leaseProbes;
+        this.gates = gates;
     }
 
     @Override
@@ -55,7 +61,19 @@ final class RestoredRunCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        return compareWithCluster(position, context).or(() -> askForClients(position, context));
+        boolean wasCompared = !RestoredRecord.awaitsComparison(context.notes());
+        return compareWithCluster(position, context).or(() -> askForClients(position, context)
+                .map(question -> checkGates(wasCompared, position, context).orElse(question)));
+    }
+
+    /** A proof may start repairs, so it gets a poll of its own: the comparison is also made during a hold. */
+    private Optional<Outcome> checkGates(boolean wasCompared, Position position, StepContext context) {
+        if (precedesNewNodes(position) || !gates.haveProofs(position)) {
+            return Optional.empty();
+        }
+        return wasCompared
+                ? gates.check(position, context)
+                : Optional.of(Outcome.waiting("The run has been compared with its cluster", Duration.ZERO));
     }
 
     /**

@@ -86,6 +86,7 @@ class RestoredRunCheckTest {
                 TestClusters.orders(),
                 notes,
                 Instant.EPOCH);
-        return new RestoredRunCheck(checker, List.of(), List.of()).check(at.position(), at.context());
+        return new RestoredRunCheck(checker, List.of(), List.of(), new ForgottenGates(List.of()))
+                .check(at.position(), at.context());
     }
 }
