@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.streams;
 import io.convoy.common.base.Digest;
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.TokenRange;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,8 @@ public final class DefaultSourceAssignment {
     private final Map<String, DefaultNodeReads> readsByTarget = new HashMap<>();
     private final Map<String, RangeReadSet> fullReadSets = new ConcurrentHashMap<>();
     private final Map<String, KeyspaceRebuildWork.Reassignment> reassignments = new ConcurrentHashMap<>();
+    private final List<QuorumCover> covers = new ArrayList<>();
+    private final Map<String, BitSet> rangesBySource = new HashMap<>();
     private final BitSet unreadableRanges = new BitSet();
     private final double[] shares;
     private final String fingerprint;
@@ -67,6 +70,10 @@ public final class DefaultSourceAssignment {
         OwnedRange ownedRange = ring.ranges().get(range);
         indexByRange.put(ownedRange.range(), range);
         QuorumCover cover = ring.createQuorumCover(ownedRange, rebuildNodes);
+        covers.add(cover);
+        cover.sources().forEach(source -> rangesBySource
+                .computeIfAbsent(source, ignored -> new BitSet())
+                .set(range));
         Optional<BitSet> chosenReads =
                 selectionCache.selectReads(cover, rebuildNodes.racks(), rebuildNodes.sources(), new BitSet());
         fingerprintInput
@@ -101,6 +108,15 @@ public final class DefaultSourceAssignment {
     /** Returns the cache of the latest reassignment of each keyspace. */
     Map<String, KeyspaceRebuildWork.Reassignment> reassignments() {
         return reassignments;
+    }
+
+    QuorumCover coverOf(int range) {
+        return covers.get(range);
+    }
+
+    /** Returns the indexes of the ranges of which this source is a replica. The caller must not modify the result. */
+    BitSet rangesOn(String source) {
+        return rangesBySource.getOrDefault(source, new BitSet());
     }
 
     ReplicaRing ring() {

@@ -75,8 +75,11 @@ final class KeyspaceRebuildWork {
                                 .orElseGet(() -> new RangeReadSet(assignment.readsOf(target)))));
         BitSet unchanged = new BitSet();
         Reassignment previous = assignment.reassignments().get(keyspaceToRebuild.keyspace());
-        if (previous != null && previous.liveSources().equals(liveSources)) {
+        if (previous != null) {
             unchanged.or(previous.ranges());
+            assignment.rebuildNodes().sources().stream()
+                    .filter(source -> previous.liveSources().contains(source) != liveSources.contains(source))
+                    .forEach(source -> unchanged.andNot(assignment.rangesOn(source)));
             previous.completed()
                     .forEach((target, reads) ->
                             unchanged.andNot(reads.findDifferingRanges(Objects.requireNonNull(completed.get(target)))));
@@ -109,11 +112,7 @@ final class KeyspaceRebuildWork {
      */
     private void reassignRange(int range) {
         OwnedRange ownedRange = keyspaceToRebuild.defaultAssignment().ranges().get(range);
-        QuorumCover cover = keyspaceToRebuild
-                .defaultAssignment()
-                .ring()
-                .createQuorumCover(
-                        ownedRange, keyspaceToRebuild.defaultAssignment().rebuildNodes());
+        QuorumCover cover = keyspaceToRebuild.defaultAssignment().coverOf(range);
         int sourceCount = cover.sources().size();
         BitSet completed = new BitSet();
         for (int read = 0; read < sourceCount * cover.targets().size(); read++) {
@@ -124,7 +123,7 @@ final class KeyspaceRebuildWork {
                             .filter(reads -> reads.containsRead(range, source))
                             .isPresent());
         }
-        cover.targets().forEach(target -> remainingReads(target).clearRange(range));
+        cover.targets().forEach(target -> remainingReads(target).clearDefaultReads(range));
         Optional<BitSet> chosenReads = keyspaceToRebuild.defaultAssignment().selectReads(cover, liveSources, completed);
         if (chosenReads.isEmpty()) {
             uncoveredRanges.add(new RebuildPlan.UncoveredRange(

@@ -70,11 +70,8 @@ final class RangeReadSet {
         return result;
     }
 
-    /** Removes the token range with this index from the set, whichever source nodes it is streamed from. */
-    void clearRange(int range) {
+    void clearDefaultReads(int range) {
         defaults.clearRange(range, defaultReadBits);
-        substituteRangesBySource.values().forEach(ranges -> ranges.clear(range));
-        substituteRangesBySource.values().removeIf(BitSet::isEmpty);
     }
 
     /** Returns the indexes of the token ranges whose reads differ between the sets. */

@@ -19,16 +19,20 @@ final class RangeSetCodec {
     private RangeSetCodec() {}
 
     static String encode(BitSet ranges) {
-        String bitmap = HexFormat.of().formatHex(ranges.toByteArray());
+        int bitmapLength = 2 * ((ranges.length() + Byte.SIZE - 1) / Byte.SIZE);
         // The alternative encoding, a list of differences between indexes, takes at least two characters for each
         // range. If the bitmap is no longer than that, the list need not be built.
-        if (2 * ranges.cardinality() >= bitmap.length()) {
-            return bitmap;
+        if (2 * ranges.cardinality() >= bitmapLength) {
+            return encodeBitmap(ranges);
         }
         String deltas = ranges.stream()
                 .mapToObj(range -> Integer.toString(range - ranges.previousSetBit(range - 1), DELTA_RADIX))
                 .collect(Collectors.joining(DELTA_SEPARATOR, DELTA_SEPARATOR, ""));
-        return deltas.length() < bitmap.length() ? deltas : bitmap;
+        return deltas.length() < bitmapLength ? deltas : encodeBitmap(ranges);
+    }
+
+    private static String encodeBitmap(BitSet ranges) {
+        return HexFormat.of().formatHex(ranges.toByteArray());
     }
 
     static BitSet decode(String text) {

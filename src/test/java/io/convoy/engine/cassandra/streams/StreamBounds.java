@@ -30,8 +30,7 @@ public final class StreamBounds {
                 keyspaces.stream().mapToDouble(KeyspaceToRebuild::bytesPerNode).sum();
         DefaultSourceAssignment assignment = firstKeyspace.defaultAssignment();
         for (int range = 0; range < assignment.ranges().size(); range++) {
-            QuorumCover cover =
-                    assignment.ring().createQuorumCover(assignment.ranges().get(range), assignment.rebuildNodes());
+            QuorumCover cover = assignment.coverOf(range);
             double bytes = firstKeyspace.estimateRangeBytes(range) * totalBytes / firstKeyspace.bytesPerNode();
             rule.selectReads(cover, assignment).stream()
                     .forEach(read -> bytesBySource.merge(
