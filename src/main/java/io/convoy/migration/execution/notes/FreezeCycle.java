@@ -100,6 +100,11 @@ public record FreezeCycle(
         return withUntil(now.plus(windDownOf(longestFreeze).multipliedBy(5)));
     }
 
+    /** Returns whether the gap has been postponed beyond the longest freeze. */
+    public boolean isPostponed(Duration longestFreeze) {
+        return Duration.between(since, until).compareTo(longestFreeze) > 0;
+    }
+
     public FreezeCycle withUntil(Instant end) {
         return new FreezeCycle(phase, since, end, fraction, leasedUntil);
     }
@@ -130,7 +135,7 @@ public record FreezeCycle(
     /** Returns whether a repair command that starts now may outlast this freeze. A postponed gap holds no command back. */
     public boolean isTooLateForRepair(Duration longestFreeze, Instant now) {
         Duration length = Duration.between(since, until);
-        return length.compareTo(longestFreeze) <= 0
+        return !isPostponed(longestFreeze)
                 && now.plus(min(LEASE_TIME, length.dividedBy(2))).isAfter(until);
     }
 

@@ -123,12 +123,17 @@ final class CycleGate implements StreamGate {
                 && scope.now()
                         .isAfter(cycle.until()
                                 .plus(Collections.min(List.of(FreezeCycle.LEASE_TIME, longest.dividedBy(4)))));
-        // No permit is granted while a node is down, so a gap would only idle the other nodes.
-        boolean isUseless = isRequested && !activity.doAllNodesAnswer();
-        if (!isUseless && !activity.mayStream() && (!activity.mayRepair() || isOverdue) && prepareGap.getAsBoolean()) {
+        boolean isNodeDown = isRequested && !activity.doAllNodesAnswer();
+        // A node that is only cut off would return with its guardrails set, and refuse a permitted drop.
+        boolean canRelease = !isNodeDown || !scope.usesGuardrails();
+        if (canRelease && !activity.mayStream() && (!activity.mayRepair() || isOverdue) && prepareGap.getAsBoolean()) {
             return Optional.of(cycle.beginGap(longest, copied, scope.now()));
         }
-        return isUseless || isOverdue ? Optional.of(cycle.postponeGap(longest, scope.now())) : Optional.empty();
+        // The streams wait out a reboot, because in a rolling one the next attempt may find another node down.
+        // They wait only once, so that a long outage does not idle the other nodes.
+        return isOverdue || (isNodeDown && cycle.isPostponed(longest))
+                ? Optional.of(cycle.postponeGap(longest, scope.now()))
+                : Optional.empty();
     }
 
     private Optional<FreezeCycle> findFrozenCycle() {

@@ -46,7 +46,7 @@ final class OrdinaryLife {
         });
     }
 
-    private void rebootInTurn(Deque<Server> servers) {
+    void rebootInTurn(Deque<Server> servers) {
         Server server = servers.remove();
         takeAway("reboot", server, REBOOT_TIME, server::forgetMemory);
         if (!servers.isEmpty()) {

@@ -128,9 +128,18 @@ class OpenPermitsPreconditionTest {
     }
 
     @Test
-    void theCopyContinuesWhileANodeIsDownAndPausesAfterItsReturn() {
+    void theCopyWaitsOnceForANodeThatIsDownAndPausesAfterItsReturn() {
         guard.addNode(cluster.name(), "node-of-" + cluster.name(), true);
         guard.setActivity(cluster.name(), new StreamActivity(false, false, false));
+        assertThat(mayStream("rebuild-dc_new")).isTrue();
+        now = readCycle().until();
+        assertThat(mayStream("rebuild-dc_new")).isFalse();
+        assertThat(mayStream("rebuild-dc_new"))
+                .as("while the node may be rebooting")
+                .isFalse();
+
+        now = now.plus(FreezeCycle.LEASE_TIME).plusSeconds(1);
+        assertThat(mayStream("rebuild-dc_new")).isFalse();
         assertThat(mayStream("rebuild-dc_new")).isTrue();
         now = readCycle().until();
         assertThat(mayStream("rebuild-dc_new")).isFalse();
