@@ -63,8 +63,16 @@ final class LeavingDatacenterClientTracker {
                         client.name(),
                         (isActive.test(client) ? "Sends requests: " : "Connected, no request attributed to it: ")
                                 + sample.describeClient(client) + ". "
-                                + ClientMessages.advisePinning(client, "the datacenter that stays") + ", or stop it."))
+                                + advise(client, allowsIdlePools)))
                 .toList();
+    }
+
+    /** Only a downtime forbids idle pools. A client that moved then would skip its comparison and its last gate. */
+    private static String advise(ConnectedClient client, boolean allowsIdlePools) {
+        String pinning = ClientMessages.advisePinning(client, "the datacenter that stays");
+        return allowsIdlePools
+                ? pinning + ", or stop it."
+                : "Stop it, and keep it stopped until the downtime ends. " + pinning + ".";
     }
 
     /**

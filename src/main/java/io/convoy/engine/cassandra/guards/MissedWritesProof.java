@@ -11,6 +11,7 @@ import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.notes.ImmutableNote;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -104,7 +105,10 @@ final class MissedWritesProof implements ClientGateProof {
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
         Optional<Watch> stored = context.notes().find(noteKey(context)).filter(watch -> !cutover.isRollback());
+        // A restored rollback may have skipped the downtime's comparison, although the clients have used the new nodes.
+        boolean isRestoredRollback = cutover.isRollback() && RestoredRecord.existsIn(context.notes());
         if (gate.action() == ClientGate.Action.START
+                && !isRestoredRollback
                 && stored.isEmpty()
                 && !new DisturbedDowntime(cutover, clusterAccess, context).needsProof()) {
             return Optional.empty();

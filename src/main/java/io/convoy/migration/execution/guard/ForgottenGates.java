@@ -49,13 +49,11 @@ final class ForgottenGates {
         return Optional.empty();
     }
 
-    /** The end of a downtime counts as a move, because the rollback has skipped that downtime's own checks. */
     private List<Check> listChecks(Position position) {
         return IntStream.range(position.step() + 1, position.plan().steps().size())
                 .mapToObj(index -> new Position(position.plan(), index, position.direction()))
                 .flatMap(later -> later.findClientGate().stream()
                         .filter(gate -> gate.action() != ClientGate.Action.STOP)
-                        .map(gate -> new ClientGate(gate.step(), ClientGate.Action.MOVE))
                         .flatMap(gate -> proofs.stream()
                                 .filter(proof -> proof.appliesTo(gate, later))
                                 .map(proof -> new Check(proof, gate, later))))

@@ -45,6 +45,7 @@ final class CassandraOperator {
     boolean followRemedy(String message) {
         return resetSettings(new ResetRequest(message))
                 || stopStrayClient(message)
+                || stopClients(message)
                 || moveClientsBack(message)
                 || moveClientsAgain(message)
                 || startClients(message)
@@ -94,6 +95,20 @@ final class CassandraOperator {
             convoy.wakeUp();
         }
         return hasStopped;
+    }
+
+    /** A restored run may not know that its downtime has ended. */
+    private boolean stopClients(String message) {
+        List<String> named = cluster.clients.listUsedDatacenters().stream()
+                .filter(datacenter -> message.contains("client:shop/")
+                        && message.contains("connected to " + datacenter)
+                        && message.contains("keep it stopped"))
+                .toList();
+        for (String datacenter : named) {
+            record("stops the clients of " + datacenter);
+            cluster.clients.stop(datacenter.replace("new", "old"));
+        }
+        return !named.isEmpty();
     }
 
     /** A restored run may not know of the cutover, so its rollback names the moved clients instead of opening a gate. */
