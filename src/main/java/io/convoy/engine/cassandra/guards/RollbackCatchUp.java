@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.baseline.DowntimeBound;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.CassandraCode;
@@ -14,6 +15,7 @@ import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,6 +68,14 @@ record RollbackCatchUp(
                     + ". Restore the network between them");
         }
         ClientCutover extended = cutover.withLateKeyspaces(layout, context);
+        Optional<Peer> downOldNode = downNodes.stream()
+                .filter(node -> node.datacenter().equals(cutover.destination()))
+                .findFirst();
+        if (downOldNode.isPresent()
+                && hasOldNodeRestarted(unproven, extended.comparison().keyspaces())) {
+            return block("Nodes of " + cutover.destination() + " may have failed together. Start or replace "
+                    + downOldNode.get().address());
+        }
         OpenLosses due = extended.findLosses(unproven, layout).selectDueForReturningClients(unproven.isSmallCluster());
         if (due.isEmpty() && !isForgotten) {
             return Optional.empty();
@@ -78,6 +88,15 @@ record RollbackCatchUp(
         return compare(extended.comparison().keyspaces(), reason, isFull, downNodes)
                 .map(outcome ->
                         !isShort && outcome instanceof Outcome.Waiting waiting ? offerWaiver(waiting) : outcome);
+    }
+
+    /** A joint outage is recorded only when its last node has returned or left the ring. Until then it looks like one restart. */
+    private boolean hasOldNodeRestarted(UnprovenRanges unproven, List<String> keyspaces) {
+        Instant provenAt = unproven.findProvenAt(
+                new WriteFlow(cutover.origin(), cutover.destination()), keyspaces, UnprovenRanges.Purpose.CLIENTS);
+        return unproven.findLastRestarts()
+                .getOrDefault(cutover.destination(), Instant.MIN)
+                .isAfter(provenAt);
     }
 
     /** A backup from before the first comparison cannot tell what the old replicas have missed since. */
