@@ -48,6 +48,11 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
         return !listUncompared().contains(keyspace);
     }
 
+    private boolean hasPassedFullComparison(String keyspace) {
+        return hasPassedComparison(keyspace)
+                && PartSelection.of(step, Optional.empty(), keyspace).percent().isEmpty();
+    }
+
     /** A finished rebuild has checked for truncations. A rollback may have interrupted it. */
     boolean isCopyFinished(String keyspace) {
         return context.direction() == RunState.Direction.FORWARD || hasPassedComparison(keyspace);
@@ -159,8 +164,14 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
     boolean mayLackFailedWrites(Keyspace keyspace, Supplier<List<Peer>> replicas, OpenLosses open) {
         if (!SkippedSources.doesComparisonHideDisagreement(keyspace, step.source())
                 || !isCopyFinished(keyspace.name())
-                || isSampled(keyspace.name())) {
+                || isSampled(keyspace.name())
+                || hasPassedFullComparison(keyspace.name())) {
             return false;
+        }
+        if (UnprovenRanges.find(context.notes())
+                .filter(ranges -> ranges.countLostStorages(step.datacenter()) > 0)
+                .isPresent()) {
+            return true;
         }
         Set<String> skipped =
                 SkippedSources.load(context.notes(), step.datacenter()).addresses();

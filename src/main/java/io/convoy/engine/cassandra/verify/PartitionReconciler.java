@@ -90,6 +90,10 @@ record PartitionReconciler(
             return Reconciliation.startWithinDatacenters(first, tokens);
         }
         OpenLosses open = trust.scopes().readOpenLosses();
+        Set<Long> ledByCopy = listOfSameTable(first, parts)
+                .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
+                .filter(tokens::contains)
+                .collect(Collectors.toSet());
         Set<Long> across = new HashSet<>(
                 trust.canRepairMissedRows(first.keyspace(), keepsTombstones(first.keyspace(), first.table()), open)
                         ? tokens
@@ -101,20 +105,15 @@ record PartitionReconciler(
                     .filter(token -> across.contains(token)
                             && !trust.mayHaveLostCopiedRows(listHostIds(first.keyspace(), token), open))
                     .forEach(across::remove);
-            Keyspace keyspace = snapshot.findKeyspace(first.keyspace()).orElseThrow();
-            tokens.stream()
-                    .filter(token ->
-                            trust.mayLackFailedWrites(keyspace, () -> listReplicas(first.keyspace(), token), open))
-                    .forEach(across::add);
-            listOfSameTable(first, parts)
-                    .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
-                    .forEach(across::remove);
+            across.removeAll(ledByCopy);
         }
+        Keyspace keyspace = snapshot.findKeyspace(first.keyspace()).orElseThrow();
+        tokens.stream()
+                .filter(token -> !ledByCopy.contains(token)
+                        && trust.mayLackFailedWrites(keyspace, () -> listReplicas(first.keyspace(), token), open))
+                .forEach(across::add);
         if (trust.canRestoreRowsOfLostNode(first, open)) {
-            listOfSameTable(first, parts)
-                    .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
-                    .filter(tokens::contains)
-                    .forEach(across::add);
+            across.addAll(ledByCopy);
         }
         listOfSameTable(first, parts)
                 .flatMap(SubrangeProgress::listTokensForSecondRepair)
