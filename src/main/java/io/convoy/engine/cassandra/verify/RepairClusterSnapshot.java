@@ -21,9 +21,9 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -115,17 +115,17 @@ record RepairClusterSnapshot(
                         previousRepair);
     }
 
-    /** Reads the ranges for a planner, and returns its ledger for commands that cover this number of tables, with this share of the data. */
+    /** Reads the ranges for a planner, and returns its ledger for commands that cover this number of tables. A new size estimate is adjusted first. */
     RepairLedger createLedger(
             LedgerPlanner planner,
             String queriedNode,
             int tableCount,
-            DoubleSupplier share,
+            UnaryOperator<RepairSize> adjustSize,
             Optional<KeyspaceRepairProgress> previousRepair) {
         TokenRangeCache.CachedRanges cachedRanges = readAgreedRanges(planner.keyspace(), queriedNode);
         return planner.plan(
                 cachedRanges.ranges(),
-                () -> estimateRepairSize(tableCount, cachedRanges, queriedNode).scaleBytes(share.getAsDouble()),
+                () -> adjustSize.apply(estimateRepairSize(tableCount, cachedRanges, queriedNode)),
                 previousRepair);
     }
 

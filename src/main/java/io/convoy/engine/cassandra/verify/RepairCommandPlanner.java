@@ -69,7 +69,7 @@ final class RepairCommandPlanner {
             for (TokenRange piece : size.splitRange(range)) {
                 long bytes = size.estimateBytesIn(piece);
                 if (pendingBytes + bytes > RepairSize.MAX_BYTES_PER_COMMAND
-                        || (!isInCommand && pendingTrees + trees > RepairSize.MAX_TREES_PER_COMMAND)) {
+                        || (!isInCommand && !size.allowsTrees(pendingTrees + trees))) {
                     finishCommand(coordinator);
                     isInCommand = false;
                 }

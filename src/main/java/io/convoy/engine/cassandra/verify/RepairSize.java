@@ -2,14 +2,16 @@ package io.convoy.engine.cassandra.verify;
 
 import io.convoy.engine.cassandra.model.TokenRange;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The estimated size of a keyspace, which determines how its repair is split into commands.
  *
  * @param bytes the size of a single copy of the data
  * @param tables the number of tables, each of which has its own Merkle tree
+ * @param treeLimit replaces {@link #MAX_TREES_PER_COMMAND}
  */
-record RepairSize(long bytes, int tables) {
+record RepairSize(long bytes, int tables, Optional<Integer> treeLimit) {
 
     /**
      * The maximum amount of data in one repair command, about what a node reads in two minutes. Repeating a failed
@@ -27,6 +29,10 @@ record RepairSize(long bytes, int tables) {
      */
     private static final long SMALL_KEYSPACE_BYTES = 64L << 20;
 
+    RepairSize(long bytes, int tables) {
+        this(bytes, tables, Optional.empty());
+    }
+
     /** Extrapolates the keyspace's size from one node's data and the ranges that it owns. */
     static RepairSize estimate(long nodeBytes, List<TokenRange> nodeRanges, int tables) {
         double share =
@@ -36,7 +42,15 @@ record RepairSize(long bytes, int tables) {
     }
 
     RepairSize scaleBytes(double share) {
-        return new RepairSize((long) (bytes * share), tables);
+        return new RepairSize((long) (bytes * share), tables, treeLimit);
+    }
+
+    RepairSize withTreeLimit(int limit) {
+        return new RepairSize(bytes, tables, Optional.of(limit));
+    }
+
+    boolean allowsTrees(int trees) {
+        return trees <= treeLimit.orElse(MAX_TREES_PER_COMMAND);
     }
 
     long estimateBytesIn(TokenRange range) {

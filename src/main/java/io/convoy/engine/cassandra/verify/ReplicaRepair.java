@@ -36,11 +36,11 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
     private static final int MAX_NAMED_TABLES = 10;
 
     /**
-     * Multiplies {@link RepairSize#MAX_TREES_PER_COMMAND}, by counting this many tables as one. A node with 256 tokens is
+     * Exceeds the limit of a comparison. A node with 256 tokens is
      * in over 1,000 sets of replicas, each of which would otherwise need a command for each keyspace. The limit on bytes
      * still bounds the trees' memory, and a node coordinates only one repair at a time.
      */
-    private static final int TREE_LIMIT_FACTOR = 16;
+    private static final int MAX_TREES_PER_COMMAND = 16 * RepairSize.MAX_TREES_PER_COMMAND;
 
     /** Returns the repair that the losses, {@link MinorityWrites} and {@link ReplicaSizes} call for. A rollback does not fill the new nodes. */
     static Optional<ReplicaRepair> plan(
@@ -101,8 +101,8 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
             RepairLedger ledger = snapshot.createLedger(
                     planner,
                     selectMeasuredNode(step, planner),
-                    (planner.keyspace().tables().size() + TREE_LIMIT_FACTOR - 1) / TREE_LIMIT_FACTOR,
-                    () -> 1,
+                    planner.keyspace().tables().size(),
+                    size -> size.withTreeLimit(MAX_TREES_PER_COMMAND),
                     Optional.ofNullable(progress.get(keyOf(planner))));
             leaveOutWaivedTables(planner.keyspace(), ledger, isWaived);
             new RepairCommandRunner(

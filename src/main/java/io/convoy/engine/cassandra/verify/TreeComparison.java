@@ -83,7 +83,7 @@ record TreeComparison(String key, LedgerPlanner planner, List<String> tables, Do
                         planner,
                         planner.snapshot().selectLiveNode(planner.coordinators()),
                         tables.size(),
-                        share,
+                        size -> size.scaleBytes(share.getAsDouble()),
                         Optional.ofNullable(progress.get(key)));
         if (tables.size() < planner.keyspace().tables().size()) {
             ledger.restrictTo(tables);
