@@ -23,19 +23,29 @@ final class LossDetector {
     private final RingObservation after;
     private final Instant recordStart;
     private final List<OutageWatch.Gap> gaps;
+    private final CleanShutdowns shutdowns;
     private final List<PossibleLoss> losses = new ArrayList<>();
 
     private LossDetector(
-            RingObservation before, RingObservation after, Instant recordStart, List<OutageWatch.Gap> gaps) {
+            RingObservation before,
+            RingObservation after,
+            Instant recordStart,
+            List<OutageWatch.Gap> gaps,
+            CleanShutdowns shutdowns) {
         this.before = before;
         this.after = after;
         this.recordStart = recordStart;
         this.gaps = gaps;
+        this.shutdowns = shutdowns;
     }
 
     static List<PossibleLoss> listLosses(
-            RingObservation before, RingObservation after, Instant recordStart, List<OutageWatch.Gap> gaps) {
-        LossDetector detector = new LossDetector(before, after, recordStart, gaps);
+            RingObservation before,
+            RingObservation after,
+            Instant recordStart,
+            List<OutageWatch.Gap> gaps,
+            CleanShutdowns shutdowns) {
+        LossDetector detector = new LossDetector(before, after, recordStart, gaps, shutdowns);
         Set<String> targetsOfDroppedHints = after.toSnapshot().findTargetsOfLostHintsSince(before.toSnapshot());
         before.nodes().forEach(detector::checkDeparture);
         after.nodes().forEach((hostId, node) -> {
@@ -86,6 +96,9 @@ final class LossDetector {
         }
         if (!previous.isSameProcess(current)) {
             add(Cause.RESTART, hostId, known, 1);
+            if (!shutdowns.isCleanRestart(hostId, known, Instant.ofEpochMilli(current.startMillis()))) {
+                add(Cause.CRASH, hostId, known, 1);
+            }
             checkStorage(hostId, known, previous.storageId(), current.storageId());
             checkOutage(hostId, known, current.startMillis());
         }

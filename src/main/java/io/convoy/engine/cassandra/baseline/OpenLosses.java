@@ -28,13 +28,6 @@ public record OpenLosses(WriteFlow flow, Set<Integer> replicas, List<PossibleLos
                 || (isPassShort && loss.cause() != Cause.UNCOUNTED_HINTS));
     }
 
-    /** Adds the restarts that may have lost hints of the moved clients, which a large cluster otherwise leaves for later. */
-    public OpenLosses selectDueForReturningClients(boolean isPassShort) {
-        List<PossibleLoss> due = selectDueForClients(isPassShort).losses();
-        return filter(loss -> due.contains(loss)
-                || (loss.cause() == Cause.RESTART && loss.judge(flow, replicas) == Urgency.BEFORE_DELETION));
-    }
-
     public boolean isEmpty() {
         return losses.isEmpty();
     }

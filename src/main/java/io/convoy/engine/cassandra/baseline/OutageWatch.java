@@ -23,7 +23,7 @@ record OutageWatch(Instant triedAt, Instant watchedAt, List<Gap> gaps, Set<Strin
     private static final Duration INTERVAL = Duration.ofSeconds(45);
 
     /** Machines that fail together, and whose nodes then start minutes apart, take about this long to return. */
-    private static final Duration GAP = Duration.ofMinutes(5);
+    static final Duration GAP = Duration.ofMinutes(5);
 
     /** More gaps than this do not fit between two readings of the counters. */
     private static final int MAX_GAPS = 8;

@@ -34,6 +34,8 @@ public record PossibleLoss(
         UNWATCHED_OUTAGE(false, "nodes of %s were restarted while Convoy could not watch them"),
         UNSEEN_OUTAGE(false, "a quorum of %s may have been down"),
         RESTART(true, "a node of %s was restarted"),
+        /** Comes with each restart that is not among the {@link CleanShutdowns}. */
+        CRASH(true, "a node of %s may have crashed"),
         LOST_STORAGE(true, "a node of %s was lost with its hints"),
         FEWER_NODES(true, "nodes of %s took over the ranges of a removed one"),
         LOST_COUNTERS(true, "the nodes of %s were restarted together or unobserved"),
@@ -87,7 +89,7 @@ public record PossibleLoss(
     /** Returns whether a coordinator may have lost its hints, or several nodes their commit logs, without a count. */
     public boolean canLoseWriteOnSeveralReplicas() {
         return switch (cause) {
-            case RESTART, LOST_STORAGE -> !wasIdle;
+            case RESTART, CRASH, LOST_STORAGE -> !wasIdle;
             case JOINT_OUTAGE, UNWATCHED_OUTAGE, LOST_COUNTERS, VANISHED_HINTS -> true;
             default -> false;
         };
@@ -106,14 +108,27 @@ public record PossibleLoss(
         if (datacenter.equals(flow.origin())) {
             return judgeInOrigin();
         }
-        // A third datacenter keeps its own copy of the writes that it has coordinated.
-        return !wasIdle && (cause == Cause.RESTART || cause == Cause.LOST_STORAGE) ? Urgency.ONCE : Urgency.HARMLESS;
+        return wasIdle ? Urgency.HARMLESS : judgeInThirdDatacenter();
+    }
+
+    /** Returns whether a deletion need not wait for yet another pass. A third datacenter keeps the writes that it has coordinated. */
+    boolean isCoveredByAnotherCopy(WriteFlow flow, Set<Integer> replicas) {
+        return judge(flow, replicas) == Urgency.ONCE
+                || !(datacenter.equals(flow.origin()) || datacenter.equals(flow.destination()));
+    }
+
+    private Urgency judgeInThirdDatacenter() {
+        return switch (cause) {
+            case CRASH, LOST_STORAGE -> Urgency.BEFORE_CLIENTS;
+            case RESTART -> Urgency.ONCE;
+            default -> Urgency.HARMLESS;
+        };
     }
 
     private Urgency judgeInDestination(boolean includesQuorum) {
         return switch (cause) {
             // A quorum of the destination has each write for which its own nodes hold hints.
-            case RESTART, LOST_COUNTERS, VANISHED_HINTS -> Urgency.HARMLESS;
+            case RESTART, CRASH, LOST_COUNTERS, VANISHED_HINTS -> Urgency.HARMLESS;
             // Unsynced commit logs hide a write only if a quorum of its replicas loses them together.
             case JOINT_OUTAGE, UNWATCHED_OUTAGE -> includesQuorum ? Urgency.BEFORE_CLIENTS : Urgency.HARMLESS;
             // The watch would have seen a power failure, so this is a rolling restart.
@@ -129,6 +144,7 @@ public record PossibleLoss(
             // These come with a restart or a lost storage, which covers the whole ring.
             case JOINT_OUTAGE, UNWATCHED_OUTAGE, UNSEEN_OUTAGE, UNKNOWN_STORAGE, FEWER_NODES -> Urgency.HARMLESS;
             case RESTART -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_DELETION;
+            case CRASH -> wasIdle ? Urgency.HARMLESS : Urgency.BEFORE_CLIENTS;
             case LOST_STORAGE, NEW_STORAGE -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_CLIENTS;
             // A datacenter looks idle after all its counters were reset, whatever it has coordinated.
             case LOST_COUNTERS -> Urgency.BEFORE_CLIENTS;

@@ -126,7 +126,8 @@ public final class UnprovenRanges {
         List<OutageWatch.Gap> gaps = notes.find(OutageWatch.KEY)
                 .map(watch -> watch.listGaps(reading.at()))
                 .orElse(List.of());
-        LossDetector.listLosses(ranges.ring, next, ranges.since, gaps).forEach(ranges::add);
+        LossDetector.listLosses(ranges.ring, next, ranges.since, gaps, CleanShutdowns.load(notes))
+                .forEach(ranges::add);
         // A datacenter leaves the ring only after its own guards have seen its hints delivered.
         ranges.losses.removeIf(loss -> members.peersIn(loss.datacenter()).isEmpty());
         ranges.discardedHints = ranges.discardedHints.update(ranges.ring, next);
@@ -269,7 +270,7 @@ public final class UnprovenRanges {
     /** Returns the events since the start of the deletion guard's long comparison that do not call for yet another one. */
     public OpenLosses findExcused(WriteFlow flow, String keyspace, Set<Integer> replicas) {
         return findLossesAfter(excusedAt.getOrDefault(keyOf(flow, keyspace), Instant.MAX), flow, replicas)
-                .filter(loss -> !isSmallCluster() && loss.judge(flow, replicas) == Urgency.ONCE);
+                .filter(loss -> !isSmallCluster() && loss.isCoveredByAnotherCopy(flow, replicas));
     }
 
     /** Returns whether no reading after the time has shown a client's write through the datacenter. */

@@ -95,6 +95,7 @@ final class UnprovenRangesWatcher implements RunWatcher {
             CqlNode contact = nodes.connectToAnyNode();
             Ring ring = Ring.readConfirmed(nodes, contact);
             Optional<Set<String>> down = readDownNodes(nodes, ring, contact);
+            down.ifPresent(view -> recordShutdowns(nodes, ring, view, context));
             if (!isRecent || down.filter(watch::isJointOutageChangedBy).isPresent()) {
                 readCounters(nodes, ring, datacenters, hasDowntime(ahead), context);
             }
@@ -102,6 +103,23 @@ final class UnprovenRangesWatcher implements RunWatcher {
         } catch (UnreachableException | UnreachableClusterException | NodeRefusedException e) {
             // The counters are cumulative, so the next reading covers this interval or reports a gap.
             LOG.debugf(e, "The hint counters of run %s could not be read", context.run());
+        }
+    }
+
+    private static void recordShutdowns(ClusterConnections nodes, Ring ring, Set<String> down, StepContext context) {
+        String gossipInfo = down.isEmpty()
+                ? ""
+                : ring.addresses().stream()
+                        .filter(address -> !down.contains(address))
+                        .limit(MAX_WITNESSES)
+                        .map(address -> CleanShutdowns.readGossipInfo(nodes.jmxNode(address)))
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElse("");
+        CleanShutdowns known = CleanShutdowns.load(context.notes());
+        CleanShutdowns current = known.withView(gossipInfo, context.now());
+        if (!current.equals(known)) {
+            context.notes().put(CleanShutdowns.KEY, current);
         }
     }
 

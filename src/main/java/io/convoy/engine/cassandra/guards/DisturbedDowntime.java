@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.engine.cassandra.baseline.DowntimeBound;
+import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
@@ -11,17 +12,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells whether the destination may have missed writes since the comparison for which its clients were stopped. That
- * takes a replaced node, or the clients of a further datacenter, which keep writing. Stopped clients wait for another
- * comparison only if it is short.
+ * Tells whether the destination may lack writes despite the comparison for which its clients were stopped. That takes
+ * a loss that was too large for that comparison, a replaced node, or the clients of a further datacenter, which keep writing.
  */
 record DisturbedDowntime(ClientCutover cutover, GuardClusterAccess clusterAccess, StepContext context) {
 
     boolean needsProof() {
-        return UnprovenRanges.find(context.notes())
-                        .filter(unproven -> DowntimeBound.allowsFullPass(context.cluster(), unproven))
-                        .isPresent()
-                && isDisturbed();
+        return UnprovenRanges.find(context.notes()).isPresent() && isDisturbed();
     }
 
     private boolean isDisturbed() {
@@ -42,9 +39,14 @@ record DisturbedDowntime(ClientCutover cutover, GuardClusterAccess clusterAccess
                         && !datacenter.equals(cutover.destination())
                         && !unproven.isIdleSince(datacenter, copyStart))
                 .collect(Collectors.toSet());
+        OpenLosses due = cutover.findLosses(unproven, layout)
+                .selectDueForClients(DowntimeBound.allowsFullPass(context.cluster(), unproven));
+        Instant comparedAt = unproven.findProvenAt(
+                due.flow(), cutover.comparison().keyspaces(), UnprovenRanges.Purpose.TRANSACTIONS);
         return downNodes.stream().anyMatch(node -> writers.contains(node.datacenter()))
-                || cutover.findDueLosses(unproven, layout).losses().stream()
-                        .anyMatch(loss -> !loss.datacenter().equals(cutover.origin())
-                                && (loss.needsRepair() || !writers.isEmpty()));
+                || due.losses().stream()
+                        .anyMatch(loss -> !loss.at().isAfter(comparedAt)
+                                || (!loss.datacenter().equals(cutover.origin())
+                                        && (loss.needsRepair() || !writers.isEmpty())));
     }
 }

@@ -120,7 +120,9 @@ final class MissedWritesProof implements ClientGateProof {
         Optional<Outcome> comparing = recheck.flatMap(started ->
                 cutover.compare(started.keyspaces(), started.isFull(), started.reason(), clusterAccess, context));
         if (comparing.isPresent()) {
-            return comparing;
+            return gate.action() == ClientGate.Action.START
+                    ? comparing.map(outcome -> MissedWritesWaiver.offerDuring(outcome, cutover, context))
+                    : comparing;
         }
         // The end of a comparison is stored first, so that a failed read below does not repeat it.
         stored = stored.map(watch -> save(new Watch(watch.reference(), watch.backlog(), Optional.empty()), context));

@@ -1,14 +1,12 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
-import io.convoy.engine.cassandra.baseline.DowntimeBound;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
-import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RestoredRecord;
@@ -76,18 +74,14 @@ record RollbackCatchUp(
             return block("Nodes of " + cutover.destination() + " may have failed together. Start or replace "
                     + downOldNode.get().address());
         }
-        OpenLosses due = extended.findLosses(unproven, layout).selectDueForReturningClients(unproven.isSmallCluster());
+        OpenLosses due = extended.findDueLosses(unproven, layout);
         if (due.isEmpty() && !isForgotten) {
             return Optional.empty();
         }
-        boolean isShort = DowntimeBound.allowsFullPass(context.cluster(), unproven);
         String reason =
                 isForgotten ? "No earlier comparison covers every row" : due.describe() + " since the last comparison";
-        boolean isFull = isForgotten
-                || !due.selectDueForClients(unproven.isSmallCluster()).equals(due);
-        return compare(extended.comparison().keyspaces(), reason, isFull, downNodes)
-                .map(outcome ->
-                        !isShort && outcome instanceof Outcome.Waiting waiting ? offerWaiver(waiting) : outcome);
+        return compare(extended.comparison().keyspaces(), reason, isForgotten, downNodes)
+                .map(outcome -> MissedWritesWaiver.offerDuring(outcome, cutover, context));
     }
 
     /** A joint outage is recorded only when its last node has returned or left the ring. Until then it looks like one restart. */
@@ -120,26 +114,12 @@ record RollbackCatchUp(
                 : block(reason + ", and another needs every replica. Start or replace " + String.join(", ", missing));
     }
 
-    /** The outcome stays a wait, which keeps the comparison's progress and its waits for permits visible. */
-    private Outcome offerWaiver(Outcome.Waiting comparing) {
-        String offer = "The comparison may take long. If the clients cannot wait, run 'convoy waive "
-                + context.cluster().name() + " proof:" + MissedWritesProof.NAME + " --reason REASON'. "
-                + describeRisk();
-        return comparing
-                .withProgress(
-                        comparing.progress().withDetail(comparing.progress().detail() + ". " + offer))
-                .addCondition(CassandraCode.RETURN_DELAYED.toCondition(offer));
-    }
-
     private Optional<Outcome> block(String reason) {
         StepObjection missedWrites = StepObjection.waivable(
-                "proof", MissedWritesProof.NAME, "Waive this if the clients cannot wait. " + describeRisk() + ".");
+                "proof",
+                MissedWritesProof.NAME,
+                "Waive this if the clients cannot wait. " + MissedWritesWaiver.describeRisk(cutover) + ".");
         return StepObjections.raise(
                 RunCode.NODES_DOWN, context, reason, List.of(missedWrites), ClientCutover.POLL_INTERVAL);
-    }
-
-    private String describeRisk() {
-        return "They can then miss writes and deletions that they made in " + cutover.origin()
-                + ", until the rollback has compared their keyspaces";
     }
 }

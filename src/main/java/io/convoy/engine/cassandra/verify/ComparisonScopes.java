@@ -238,8 +238,7 @@ record ComparisonScopes(
                 && unproven.filter(this::hasPostponedRepair).isEmpty()) {
             unproven.ifPresent(ranges -> ranges.recordFullComparison(flow(), step.keyspaces(), start));
         } else if (isStandstill()) {
-            unproven.ifPresent(ranges ->
-                    ranges.recordComparison(flow(), step.keyspaces(), start, Purpose.CLIENTS, Purpose.TRANSACTIONS));
+            unproven.ifPresent(ranges -> recordDowntime(scope, ranges));
             return;
         } else if (scope.isProvisional()) {
             unproven.ifPresent(ranges ->
@@ -254,6 +253,18 @@ record ComparisonScopes(
         accepted.removeAll(selectTables((keyspace, table) -> true));
         acceptedParts.forEach(part -> accepted.add(part.qualifiedTable()));
         context.notes().put(acceptedKey(), new AcceptedTables(accepted));
+    }
+
+    /** A long pass that is due stays so for the gate that starts the clients, where an operator can waive it. */
+    private void recordDowntime(ComparisonScope scope, UnprovenRanges unproven) {
+        Instant start = scope.startSnapshot().at();
+        OpenLosses due = findLosses(unproven, Purpose.CLIENTS)
+                .selectDueForClients(false)
+                .filter(loss -> !loss.at().isAfter(start));
+        unproven.recordComparison(flow(), step.keyspaces(), start, Purpose.TRANSACTIONS);
+        if (!scope.isProvisional() || !due.affectWholeRing()) {
+            unproven.recordComparison(flow(), step.keyspaces(), start, Purpose.CLIENTS);
+        }
     }
 
     private Set<String> listAcceptedTables() {

@@ -36,7 +36,7 @@ record TreeComparison(String key, LedgerPlanner planner, List<String> tables, Do
             Set<String> coordinators) {
         String name = keyspace.name();
         PartSelection selection = PartSelection.of(step, Optional.of(scope), name);
-        // The gate that starts stopped clients does not compare a large cluster again.
+        // A commit that a replacement lacks must be found before the clients repeat their transactions.
         boolean repeatsReplacedNodes = step.standstill().orElse(false);
         Function<PartSelection, LedgerPlanner> plannerFor = parts -> new LedgerPlanner(
                 snapshot, keyspace, nodes, coordinators, parts, Optional.empty(), repeatsReplacedNodes);

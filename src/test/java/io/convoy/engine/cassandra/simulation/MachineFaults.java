@@ -140,7 +140,7 @@ final class MachineFaults {
     private void switchOff(Server server, Duration time) {
         cluster.rows.loseUnsyncedWrites(server);
         cluster.hints.loseUnflushed(server);
-        reboot(server, time);
+        restart(server, time);
     }
 
     private void rebootInTurn(Chosen chosen) {
@@ -152,6 +152,11 @@ final class MachineFaults {
     }
 
     private void reboot(Server server, Duration time) {
+        server.announceShutdown();
+        restart(server, time);
+    }
+
+    private void restart(Server server, Duration time) {
         takeDown(server, time, server::forgetMemory);
         server.forgetMemory();
     }

@@ -48,7 +48,7 @@ final class OrdinaryLife {
 
     void rebootInTurn(Deque<Server> servers) {
         Server server = servers.remove();
-        takeAway("reboot", server, REBOOT_TIME, server::forgetMemory);
+        reboot("reboot", server, server::forgetMemory);
         if (!servers.isEmpty()) {
             VirtualTime.after(REBOOT_TIME.plus(TIME_BETWEEN_REBOOTS), () -> rebootInTurn(servers));
         }
@@ -61,7 +61,7 @@ final class OrdinaryLife {
                 .toList();
         if (!pods.isEmpty()) {
             Server pod = pick(pods);
-            takeAway("new address", pod, REBOOT_TIME, () -> {
+            reboot("new address", pod, () -> {
                 pod.forgetMemory();
                 ring.changeAddress(pod, cluster.membership.allocateAddress());
             });
@@ -72,9 +72,20 @@ final class OrdinaryLife {
         return servers.get(random.nextInt(servers.size()));
     }
 
+    private void reboot(String event, Server server, Runnable beforeReturn) {
+        if (canTakeAway(server)) {
+            server.announceShutdown();
+            takeAway(event, server, REBOOT_TIME, beforeReturn);
+        }
+    }
+
+    private boolean canTakeAway(Server server) {
+        return server.mode.equals("NORMAL") && ring.members.stream().allMatch(member -> member.isUp);
+    }
+
     /** Makes a node unreachable for a time, in which it misses writes. */
     void takeAway(String event, Server server, Duration time, Runnable beforeReturn) {
-        if (!server.mode.equals("NORMAL") || ring.members.stream().anyMatch(member -> !member.isUp)) {
+        if (!canTakeAway(server)) {
             return;
         }
         events.merge(event, 1, Integer::sum);

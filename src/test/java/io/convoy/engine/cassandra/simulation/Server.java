@@ -69,6 +69,9 @@ final class Server {
     Optional<String> mark = Optional.empty();
 
     Instant startedAt = VirtualTime.now().minus(Duration.ofHours(1));
+    /** The start of the process that has announced its shutdown in gossip, for as long as the node is down. */
+    Optional<Instant> shutDownProcess = Optional.empty();
+
     Instant downSince = Instant.MAX;
     Instant validatesUntil = Instant.MIN;
 
@@ -83,6 +86,13 @@ final class Server {
         this.rack = rack;
         this.tokens = new TreeSet<>(tokens);
         settings.put("num_tokens", String.valueOf(tokens.size()));
+    }
+
+    /** Must precede a clean stop. A node that is cut off tells no peer. */
+    void announceShutdown() {
+        if (isUp) {
+            shutDownProcess = Optional.of(startedAt);
+        }
     }
 
     void forgetMemory() {

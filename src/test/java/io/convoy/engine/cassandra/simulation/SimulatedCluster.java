@@ -192,6 +192,7 @@ public final class SimulatedCluster {
     void resume(Server server) {
         if (--server.outages == 0) {
             server.isUp = true;
+            server.shutDownProcess = Optional.empty();
             server.downSince = Instant.MAX;
             onOutageChange.run();
             hints.scheduleDelivery();

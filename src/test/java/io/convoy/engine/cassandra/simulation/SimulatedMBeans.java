@@ -129,6 +129,7 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             case "AllDataFileLocations" -> new String[0];
             case "RemovalStatus" -> "No token removals in process.";
             case "LiveNodes" -> listAddresses(member -> ring.canReach(server, member));
+            case "AllEndpointStates" -> describeShutdowns();
             case "LeavingNodes" -> listAddresses(member -> member.mode.equals("LEAVING"));
             case "JoiningNodes", "MovingNodes" -> List.of();
             case "LoadMap" ->
@@ -149,6 +150,14 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                 .filter(selection)
                 .map(Server::toString)
                 .toList();
+    }
+
+    private String describeShutdowns() {
+        return cluster.ring.members.stream()
+                .flatMap(member -> member.shutDownProcess.stream()
+                        .map(start -> "/%s\n  generation:%d\n  STATUS:9:shutdown,true\n  HOST_ID:2:%s\n"
+                                .formatted(member, start.getEpochSecond(), member.hostId)))
+                .collect(Collectors.joining());
     }
 
     private String describeLoad(Server server) {
