@@ -7,6 +7,7 @@ import io.convoy.migration.execution.run.StepMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
  *     the first poll
  * @param openedScans how many of the scope's scanned tables, in the order of their names, have been given parts
  * @param reconciliation the repair of differing partitions that is in progress
+ * @param differenceRepair the parts that await a repair before they are opened
  */
 public record ComparisonMemory(
         Map<String, KeyspaceRepairProgress> trees,
@@ -36,7 +38,8 @@ public record ComparisonMemory(
         @JsonProperty("seen") Instant lastPolledAt,
         Optional<ComparisonScope> scope,
         Optional<Integer> openedScans,
-        Optional<Reconciliation> reconciliation)
+        Optional<Reconciliation> reconciliation,
+        Optional<DifferenceRepair> differenceRepair)
         implements ImmutableNote {
 
     /**
@@ -68,6 +71,7 @@ public record ComparisonMemory(
                 lastPolledAt,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -80,7 +84,8 @@ public record ComparisonMemory(
                 lastPolledAt,
                 Optional.of(newScope),
                 openedScans,
-                reconciliation);
+                reconciliation,
+                differenceRepair);
     }
 
     /**
@@ -119,11 +124,16 @@ public record ComparisonMemory(
                 >= MAX_DIFFERING_ROWS;
     }
 
+    List<TablePart> listPartsToRepair() {
+        return differenceRepair.orElse(DifferenceRepair.NONE).listParts();
+    }
+
     /** Returns how many parts (token subranges of one table) still have rows to read or to recheck. */
     long countUnfinishedParts() {
         return openParts.values().stream()
-                .filter(progress -> !progress.isAtRest() || progress.isUnreadable())
-                .count();
+                        .filter(progress -> !progress.isAtRest() || progress.isUnreadable())
+                        .count()
+                + listPartsToRepair().size();
     }
 
     /**
@@ -135,6 +145,14 @@ public record ComparisonMemory(
         Map<TablePart, SubrangeProgress> resetParts = new TreeMap<>(openParts);
         resetParts.replaceAll((part, progress) -> progress.withoutFailures());
         return new ComparisonMemory(
-                trees, resetParts, equalRows, downSince, previousPollAt, scope, openedScans, reconciliation);
+                trees,
+                resetParts,
+                equalRows,
+                downSince,
+                previousPollAt,
+                scope,
+                openedScans,
+                reconciliation,
+                differenceRepair);
     }
 }

@@ -62,6 +62,7 @@ record ComparisonReport(
                 .allMatch(progress -> progress.isAtRest() || (differenceLimitReached && progress.isUntouched()));
         if (!allPartsSettled
                 || memory.reconciliation().isPresent()
+                || (failures.isEmpty() && !memory.listPartsToRepair().isEmpty())
                 || isWaitingForDownNodes()
                 || (!treesComplete && !differenceLimitReached && failures.isEmpty())) {
             return createWaitingOutcome(busy ? BUSY_POLL_INTERVAL : POLL_INTERVAL);
@@ -98,6 +99,12 @@ record ComparisonReport(
         memory.scope()
                 .flatMap(ComparisonScope::repair)
                 .ifPresent(repair -> evidence.add("Repaired before the comparison: " + repair.describe(step)));
+        memory.scope().ifPresent(scope -> keyspaces.stream()
+                .filter(keyspace -> scope.repairsDifferences(step, keyspace)
+                        && memory.equalRows().containsKey(keyspace))
+                .forEach(keyspace -> evidence.add("Ranges of " + keyspace
+                        + " with differing Merkle trees were repaired before their rows were read."
+                        + " That can bring back rows whose tombstones were purged")));
         changingRows.forEach(rows -> evidence.add("Not compared, because they change all the time: " + rows
                 + ". Accepted: " + acceptanceReason.orElse("")));
         if (memory.scope().filter(ComparisonScope::isProvisional).isPresent()) {
@@ -364,6 +371,10 @@ record ComparisonReport(
         List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);
         if (!differingRows.isEmpty()) {
             clauses.add("different so far: " + String.join("; ", differingRows));
+        }
+        if (!memory.listPartsToRepair().isEmpty()) {
+            clauses.add("Convoy repairs "
+                    + formatRangeCount(memory.listPartsToRepair().size()) + " whose trees differ");
         }
         memory.reconciliation().ifPresent(repair -> clauses.add(repair.describe()));
         if (!memory.downSince().isEmpty()) {

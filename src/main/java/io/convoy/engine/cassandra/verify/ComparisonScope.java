@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.verify;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  * @param unsampled whether the step's sampling is ignored, because a sample would not find a few lost writes
  * @param repair the repair that must end before anything is compared
  * @param losses describes the events whose unproven ranges are covered; empty if there are none
+ * @param keyspacesToRepair the keyspaces that get a {@link DifferenceRepair}, unless they are sampled
  */
 record ComparisonScope(
         @JsonProperty("begun") HintLossSnapshot startSnapshot,
@@ -33,7 +35,8 @@ record ComparisonScope(
         Optional<Boolean> provisional,
         Optional<Boolean> unsampled,
         Optional<ReplicaRepair> repair,
-        Optional<String> losses) {
+        Optional<String> losses,
+        Optional<Set<String>> keyspacesToRepair) {
 
     ComparisonScope(
             HintLossSnapshot start,
@@ -50,6 +53,7 @@ record ComparisonScope(
                 tables,
                 Optional.empty(),
                 provisional,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
@@ -75,10 +79,15 @@ record ComparisonScope(
                 provisional,
                 unsampled,
                 repair,
-                losses);
+                losses,
+                keyspacesToRepair);
     }
 
-    ComparisonScope afterLosses(OpenLosses covered, boolean isUnsampled, Optional<ReplicaRepair> firstRepair) {
+    ComparisonScope afterLosses(
+            OpenLosses covered,
+            boolean isUnsampled,
+            Optional<ReplicaRepair> firstRepair,
+            Set<String> withDifferenceRepair) {
         return new ComparisonScope(
                 startSnapshot,
                 previousStartedAt,
@@ -89,7 +98,8 @@ record ComparisonScope(
                 provisional,
                 Optional.of(isUnsampled),
                 firstRepair,
-                covered.isEmpty() ? Optional.empty() : Optional.of(covered.describe()));
+                covered.isEmpty() ? Optional.empty() : Optional.of(covered.describe()),
+                Optional.of(withDifferenceRepair));
     }
 
     ComparisonScope withoutSampling() {
@@ -103,7 +113,14 @@ record ComparisonScope(
                 provisional,
                 Optional.of(true),
                 repair,
-                losses);
+                losses,
+                keyspacesToRepair);
+    }
+
+    /** A repair within a sample would hide the loss in the other parts. */
+    boolean repairsDifferences(VerifyDatacenter step, String keyspace) {
+        return keyspacesToRepair.orElse(Set.of()).contains(keyspace)
+                && PartSelection.of(step, Optional.of(this), keyspace).percent().isEmpty();
     }
 
     boolean isProvisional() {

@@ -108,24 +108,18 @@ record ComparisonScopes(
         Set<String> undersized = step.purpose() == VerifyDatacenter.Purpose.REPEAT
                 ? Set.of()
                 : new ReplicaSizes(step, snapshot, executor).findUndersizedNodes();
+        boolean isCopyFinished =
+                step.keyspaces().stream().allMatch(new CopyTrust(step, scope, this, context)::isCopyFinished);
+        MinorityWrites writes = findMinorityWrites(covered, unproven);
+        Set<String> nodesToRepair = isCopyFinished ? selectNodesToRepair(writes, unproven) : Set.of();
         return scope.afterLosses(
                 covered,
                 isPassShort(unproven) && (!covered.isEmpty() || mayLackFailedWrites()),
-                ReplicaRepair.plan(
-                        step,
-                        unrepaired,
-                        selectNodesToRepair(scope, covered, unproven),
-                        undersized,
-                        unproven,
-                        snapshot));
+                ReplicaRepair.plan(step, unrepaired, nodesToRepair, undersized, unproven, snapshot),
+                isCopyFinished ? writes.selectKeyspacesLeftBy(nodesToRepair) : Set.of());
     }
 
-    private Set<String> selectNodesToRepair(ComparisonScope scope, OpenLosses covered, UnprovenRanges unproven) {
-        CopyTrust trust = new CopyTrust(step, scope, this, context);
-        if (!step.keyspaces().stream().allMatch(trust::isCopyFinished)) {
-            return Set.of();
-        }
-        MinorityWrites writes = findMinorityWrites(covered, unproven);
+    private Set<String> selectNodesToRepair(MinorityWrites writes, UnprovenRanges unproven) {
         return mustPostponeRepair(unproven) ? writes.selectFailedOrigins() : writes.selectNodes(context.direction());
     }
 

@@ -84,6 +84,7 @@ final class DatacenterComparison {
 
     private int openedScans;
     private Optional<Reconciliation> reconciliation;
+    private DifferenceRepair differenceRepair;
 
     private final List<String> failures = new ArrayList<>();
     private final Map<String, List<String>> counterTablesByKeyspace = new HashMap<>();
@@ -106,6 +107,7 @@ final class DatacenterComparison {
         this.scope = memory.scope().orElseThrow();
         this.openedScans = memory.openedScans().orElse(0);
         this.reconciliation = memory.reconciliation();
+        this.differenceRepair = memory.differenceRepair().orElse(DifferenceRepair.NONE);
         this.retriesUnreadableParts = now.truncatedTo(ChronoUnit.MINUTES).isAfter(memory.lastPolledAt());
 
         Set<String> downNodes = snapshot.addressesIn(datacenters());
@@ -128,7 +130,8 @@ final class DatacenterComparison {
                 now,
                 Optional.of(scope),
                 Optional.of(openedScans),
-                reconciliation);
+                reconciliation,
+                Optional.of(differenceRepair));
     }
 
     /** Returns the rows that this poll found equal after the repair of their partitions, by table. */
@@ -158,6 +161,7 @@ final class DatacenterComparison {
         List<Keyspace> existing = existingKeyspaces();
         return (existing.size() == step.keyspaces().size() || snapshot.hasSchemaAgreement())
                 && areReplicasRepaired()
+                && differenceRepair.listParts().isEmpty()
                 && openedScans == scope.scannedTables().orElse(Set.of()).size()
                 && listTreeComparisons().stream().allMatch(comparison -> comparison.isCompleteIn(trees));
     }
@@ -214,6 +218,29 @@ final class DatacenterComparison {
                 .ifPresent(failures::add);
     }
 
+    /** Advances the repair of differing parts, and opens them afterwards. It takes turns with the reconciliation, because a node coordinates one repair at a time. */
+    void repairDifferences(int maxCommands, StreamGate streams, Predicate<String> isWaived) {
+        if (reconciliation.isPresent() || differenceRepair.listParts().isEmpty()) {
+            return;
+        }
+        RepairCommandRunner runner = new RepairCommandRunner(
+                snapshot.clusterConnections(),
+                executor,
+                RepairCommand.Kind.REPAIR,
+                Set.copyOf(datacenters()),
+                List.of());
+        DifferenceRepair started = differenceRepair.withBatch();
+        differenceRepair = started.advance(
+                snapshot,
+                datacenters(),
+                ledger -> runner.advance(List.of(ledger), snapshot.liveNodes(), maxCommands, streams),
+                isWaived,
+                failures::add);
+        if (differenceRepair.batch().isEmpty()) {
+            started.batch().forEach(part -> openParts.put(part, SubrangeProgress.notStarted()));
+        }
+    }
+
     /** Advances the repair of the partitions whose rows differ, with at most this many commands at once. */
     void reconcilePartitions(int maxCommands, RunNotes notes, StreamGate streams, CopyTrust trust) {
         PartitionReconciler reconciler = new PartitionReconciler(step, snapshot, notes, streams, executor);
@@ -224,7 +251,9 @@ final class DatacenterComparison {
         }
 
         closeEqualParts();
-        reconciliation = reconciliation.or(() -> reconciler.selectNext(openParts, trust));
+        if (differenceRepair.batch().isEmpty()) {
+            reconciliation = reconciliation.or(() -> reconciler.selectNext(openParts, trust));
+        }
     }
 
     /** Excludes the ranges that cannot be read and that an operator has waived. */
@@ -297,18 +326,23 @@ final class DatacenterComparison {
     private void openDifferingParts(RepairCommandRunner.CompletedCommand completed) {
         Keyspace keyspace =
                 snapshot.findKeyspace(completed.command().keyspace()).orElseThrow();
+        List<String> counterTables = counterTablesByKeyspace.computeIfAbsent(
+                keyspace.name(), name -> SchemaReader.readCounterTables(snapshot.node(), name));
         Map<String, List<TokenRange>> rangesByTable = PreviewReport.parse(completed.statusText())
-                .selectRangesToRead(
-                        RepairClusterSnapshot.tableNames(keyspace).toList(),
-                        counterTablesByKeyspace.computeIfAbsent(
-                                keyspace.name(), name -> SchemaReader.readCounterTables(snapshot.node(), name)));
+                .selectRangesToRead(RepairClusterSnapshot.tableNames(keyspace).toList(), counterTables);
         if (!completed.tables().isEmpty()) {
             rangesByTable.keySet().retainAll(completed.tables());
         }
         rangesByTable.forEach((table, ranges) -> TokenSubrange.of(
                         ranges.isEmpty() ? completed.command().ranges() : ranges)
-                .forEach(subrange ->
-                        openParts.put(new TablePart(keyspace.name(), table, subrange), SubrangeProgress.notStarted())));
+                .forEach(subrange -> {
+                    TablePart part = new TablePart(keyspace.name(), table, subrange);
+                    if (scope.repairsDifferences(step, keyspace.name()) && !counterTables.contains(table)) {
+                        differenceRepair = differenceRepair.plus(part);
+                    } else {
+                        openParts.put(part, SubrangeProgress.notStarted());
+                    }
+                }));
     }
 
     /**

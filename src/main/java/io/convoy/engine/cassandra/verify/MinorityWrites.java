@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * because the replica outside a quorum may have the write's last copy, or a row whose deletion it has missed. They are
  * therefore repaired across both datacenters, which reads every replica.
  *
- * <p>Nodes that fail together count in any cluster. The hints of a single coordinator count only where all ranges can be
- * repaired after each reboot: in a small cluster, and not in a rollback. Their writes are still on that coordinator's side.
+ * <p>A {@link ReplicaRepair} takes the ranges of nodes that failed together, and all ranges where they can be repaired after
+ * each reboot: in a small cluster, and not in a rollback. A {@link DifferenceRepair} takes the rest.
  *
  * @param covered the losses whose ranges the comparison is to prove
  */
@@ -47,6 +47,18 @@ record MinorityWrites(OpenLosses covered, List<Keyspace> keyspaces, UnprovenRang
         Set<String> nodes = new HashSet<>(selectFailedOrigins());
         nodes.addAll(selectFailedNodes(covered.flow().destination(), UnprovenRanges.Purpose.REPAIR));
         return nodes;
+    }
+
+    /** Returns the keyspaces that can have such ranges outside those of the repaired nodes. A clean restart keeps its hints. */
+    Set<String> selectKeyspacesLeftBy(Set<String> repairedNodes) {
+        boolean isAllRepaired =
+                repairedNodes.containsAll(listMembers(covered.flow().origin()))
+                        || repairedNodes.containsAll(listMembers(covered.flow().destination()));
+        boolean hasLoss = covered.losses().stream()
+                .anyMatch(loss -> loss.canLoseWriteOnSeveralReplicas() && loss.cause() != PossibleLoss.Cause.RESTART);
+        return hasLoss && !isAllRepaired
+                ? keyspaces.stream().map(Keyspace::name).collect(Collectors.toSet())
+                : Set.of();
     }
 
     /** The origin's failures make the whole ring unproven, so they wait for the comparison that covers it. */

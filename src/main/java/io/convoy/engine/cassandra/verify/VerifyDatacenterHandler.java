@@ -101,6 +101,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                     context.streams(),
                     listWaivedTables(context)::contains);
         }
+        if (sampler.sample(Set.copyOf(comparison.toMemory().listPartsToRepair()), trust.listUncompared(), deadline)) {
+            comparison.repairDifferences(
+                    concurrencyLimit.concurrency(), context.streams(), table -> isWaived(context, table));
+        }
         comparison.reconcilePartitions(concurrencyLimit.concurrency(), context.notes(), context.streams(), trust);
         comparison.skipWaivedRanges(context);
         memory.set(comparison.toMemory());
