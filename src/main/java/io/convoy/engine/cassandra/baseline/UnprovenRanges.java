@@ -148,8 +148,7 @@ public final class UnprovenRanges {
                                     .filter(loss -> !losses.contains(loss))
                                     .forEach(losses::add);
                             Instant time = ring.isUnchangedSince(baseline) ? ring.at() : Instant.EPOCH;
-                            Stream.of(flow, flow.reverse())
-                                    .forEach(each -> stamp(keyOf(each, keyspace), time, Purpose.values()));
+                            Stream.of(flow, flow.reverse()).forEach(each -> stamp(keyOf(each, keyspace), time));
                             save();
                         });
             }
@@ -190,7 +189,12 @@ public final class UnprovenRanges {
             if (start.isBefore(since)) {
                 Stream.of(flow, flow.reverse()).forEach(each -> provenAt.remove(keyOf(each, keyspace)));
             } else {
-                stamp(keyOf(flow, keyspace), start, purposes);
+                // A comparison that was interrupted can end after one that began later.
+                Map<Purpose, Instant> times =
+                        provenAt.computeIfAbsent(keyOf(flow, keyspace), unused -> new TreeMap<>());
+                Stream.of(purposes)
+                        .forEach(purpose ->
+                                times.merge(purpose, start, (known, added) -> known.isAfter(added) ? known : added));
             }
         }
         save();
@@ -335,8 +339,8 @@ public final class UnprovenRanges {
         losses.add(loss);
     }
 
-    private void stamp(String key, Instant time, Purpose... purposes) {
-        Stream.of(purposes).forEach(purpose -> provenAt.computeIfAbsent(key, unused -> new TreeMap<>())
+    private void stamp(String key, Instant time) {
+        Stream.of(Purpose.values()).forEach(purpose -> provenAt.computeIfAbsent(key, unused -> new TreeMap<>())
                 .put(purpose, time));
     }
 

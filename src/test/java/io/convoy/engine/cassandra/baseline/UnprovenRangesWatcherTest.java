@@ -220,6 +220,16 @@ class UnprovenRangesWatcherTest {
                 .containsExactly(hostId);
     }
 
+    @Test
+    void aComparisonThatEndsAfterALaterOneKeepsThatProof() {
+        UnprovenRanges unproven = UnprovenRanges.find(notes).orElseThrow();
+        unproven.recordFullComparison(FLOW, List.of("shop"), START.plusSeconds(90));
+        unproven.recordFullComparison(FLOW, List.of("shop"), START.plusSeconds(30));
+
+        assertThat(unproven.findProvenAt(FLOW, List.of("shop"), UnprovenRanges.Purpose.CLIENTS))
+                .isEqualTo(START.plusSeconds(90));
+    }
+
     private void restartOldNodes(int minutesApart) {
         ring.oldNode.startMillis = START.toEpochMilli();
         ring.nodes.get(2).startMillis =
