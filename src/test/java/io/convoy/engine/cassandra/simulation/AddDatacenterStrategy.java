@@ -37,11 +37,17 @@ public final class AddDatacenterStrategy implements Strategy {
     private static final Choice LONGEST_FREEZE = Choice.of("longestFreeze", "none", "30m");
     private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
 
+    /** Such a move takes several times the processor time of a small one. It has no sample, which a large cluster keeps after a loss. */
+    private static final Choice LARGE = Choice.ofRare("large", "no", "yes", 20);
+
     /** Only written scenarios choose {@code yes}: a further datacenter at the old site, which keeps its nodes and clients. */
     private static final Choice STAYING = Choice.of("staying", "no");
 
     /** A sample leaves something out only if the keyspace has several parts. */
     private static final int MIN_SAMPLED_GIGABYTES = 9;
+
+    /** Convoy expects a comparison of this much data on each node to take over an hour. */
+    private static final int MIN_LARGE_GIGABYTES = 100;
 
     private static final int ROWS = 150;
     private static final int WRITES_PER_SECOND = 50;
@@ -75,6 +81,7 @@ public final class AddDatacenterStrategy implements Strategy {
                 NEW_ADDRESSES,
                 TOKENS,
                 GIGABYTES,
+                LARGE,
                 KEYSPACES,
                 TABLES,
                 REPAIRED,
@@ -97,8 +104,7 @@ public final class AddDatacenterStrategy implements Strategy {
                 options.number(DATACENTERS),
                 countNodes(OLD_NODES, options),
                 options.number(TOKENS),
-                Math.max(options.number(GIGABYTES), options.is(COMPARE, "100%") ? 0 : MIN_SAMPLED_GIGABYTES)
-                        * 1_000_000_000L,
+                Math.max(options.number(GIGABYTES), selectMinGigabytes(options)) * 1_000_000_000L,
                 options.number(KEYSPACES),
                 options.number(TABLES),
                 WRITES_PER_SECOND,
@@ -110,6 +116,13 @@ public final class AddDatacenterStrategy implements Strategy {
                         ROWS, options.is(REPAIRED, "yes"), options.is(TRANSACTIONS, "yes"), options.number(REPLICAS)),
                 seed,
                 platform);
+    }
+
+    private static int selectMinGigabytes(Chosen options) {
+        if (options.is(LARGE, "yes")) {
+            return MIN_LARGE_GIGABYTES;
+        }
+        return options.is(COMPARE, "100%") ? 0 : MIN_SAMPLED_GIGABYTES;
     }
 
     /** More than three replicas need two nodes in each of the three racks. */
@@ -126,7 +139,7 @@ public final class AddDatacenterStrategy implements Strategy {
                                 + describeStayingDatacenter(options),
                         join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
                                 .formatted(number, number, describeNewNodes(number, options))),
-                        options.text(COMPARE))
+                        options.is(LARGE, "yes") ? "100%" : options.text(COMPARE))
                 + describeTargetKey(THROTTLE, options)
                 + describeTargetKey(LONGEST_FREEZE, options)
                 + describeTargetKey(KEEP_OLD_DATA, options));
