@@ -139,7 +139,7 @@ public enum CassandraCode implements ConditionCode {
             Effect.WARN,
             Concern.DATA,
             "Decide whether the clients can wait",
-            "Let the comparison end, and the gate opens by itself. Or waive `proof:missed-writes`, and the returning clients can miss writes."),
+            "Let the comparison end, and the gate opens by itself. Or waive `proof:missed-writes`, and the clients can miss writes."),
 
     ROWS_MAY_HAVE_RETURNED(
             Effect.NEED_PERSON,
