@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.common.base.StepId;
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
+import io.convoy.engine.cassandra.baseline.GossipedShutdowns;
 import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
 import io.convoy.engine.cassandra.connection.StorageService;
@@ -241,8 +242,7 @@ public final class GuardScenarios {
         ClientGateProof missedWrites = new MissedWritesProof(clusterAccess, baselines);
         assertThat(pollCutover(missedWrites, "shop", outcome -> true)).isInstanceOf(Outcome.Done.class);
         TestJmx.flushSchema(oldNode);
-        source.nodes().get(0).stop();
-        awaitOldNode(false);
+        stopOldNodeCleanly();
         TestJmx.setAttribute(newNode, "StorageProxy", "HintedHandoffEnabled", false);
         executeWrite(newNode, "INSERT INTO shop.t (id) VALUES (2)", ConsistencyLevel.LOCAL_QUORUM);
         TestJmx.setAttribute(newNode, "StorageProxy", "HintedHandoffEnabled", true);
@@ -314,6 +314,23 @@ public final class GuardScenarios {
         pollCutover(proof, "busy", Outcome.Done.class::isInstance);
         assertThat(rig.readIds("late.t", newNode, ConsistencyLevel.LOCAL_QUORUM))
                 .containsExactly(1);
+    }
+
+    /** Also checks the gossip status by which Convoy tells a restart from a crash. */
+    private void stopOldNodeCleanly() {
+        String hostId = rig.clusterConnections().storageService(oldNode).hostId();
+        Instant startedAt = Instant.ofEpochMilli((Long) rig.clusterConnections()
+                .jmxNode(oldNode)
+                .call(beans -> beans.getAttribute(StorageService.toObjectName("java.lang:type=Runtime"), "StartTime")));
+        Instant answeredAt = Instant.now();
+        assertThat(GossipedShutdowns.findGeneration(rig.clusterConnections().jmxNode(newNode), hostId))
+                .isEmpty();
+
+        source.nodes().get(0).stop();
+        awaitOldNode(false);
+
+        assertThat(GossipedShutdowns.findGeneration(rig.clusterConnections().jmxNode(newNode), hostId))
+                .hasValueSatisfying(generation -> assertThat(generation).isBetween(startedAt, answeredAt));
     }
 
     /** Polls a cutover gate that is done as soon as the proof holds. */

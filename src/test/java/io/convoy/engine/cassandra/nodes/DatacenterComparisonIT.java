@@ -15,6 +15,7 @@ import io.convoy.engine.cassandra.rows.ReplicaSample;
 import io.convoy.engine.cassandra.rows.RowComparison;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.engine.cassandra.rows.TokenSubrange;
+import io.convoy.engine.cassandra.verify.ComparisonAfterCrash;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
@@ -249,6 +250,28 @@ class DatacenterComparisonIT {
             TestJmx.setAttribute(OLD.addresses().get(0), "StorageService", "TombstoneFailureThreshold", 100_000);
             session.execute("DROP KEYSPACE feeds");
         }
+    }
+
+    @Test
+    @Order(4)
+    void rangesWhoseTreesDifferAreRepairedAfterACrash() {
+        session.execute("CREATE KEYSPACE crashed WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1}");
+        session.execute("CREATE TABLE crashed.t (id int PRIMARY KEY)");
+        rig.awaitSchemaAgreement(Duration.ofMinutes(1));
+        List<Integer> ids = IntStream.range(0, 10).boxed().toList();
+        ids.forEach(id -> session.execute("INSERT INTO crashed.t (id) VALUES (?)", id));
+        replicate("crashed", Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
+        assertThat(rig.readIds("crashed.t", NEW.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
+                .isEmpty();
+
+        List<String> evidence = rig.completeStep(
+                new ComparisonAfterCrash(handler()),
+                new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), List.of("crashed")));
+
+        assertThat(evidence).anyMatch(line -> line.contains("differing Merkle trees were repaired"));
+        assertThat(rig.readIds("crashed.t", NEW.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
+                .containsExactlyInAnyOrderElementsOf(ids);
+        session.execute("DROP KEYSPACE crashed");
     }
 
     /** The simulated repairs rely on this. */
