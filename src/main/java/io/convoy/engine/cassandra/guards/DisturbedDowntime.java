@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Tells whether the destination may lack writes despite the comparison for which its clients were stopped. That takes
- * a loss that was too large for that comparison, a replaced node, or the clients of a further datacenter, which keep writing.
+ * a loss that was too large for that comparison, a replaced node, or clients that still write: those of a further
+ * datacenter, or one that has appeared in the origin since the comparison.
  */
 record DisturbedDowntime(ClientCutover cutover, GuardClusterAccess clusterAccess, StepContext context) {
 
@@ -31,21 +32,22 @@ record DisturbedDowntime(ClientCutover cutover, GuardClusterAccess clusterAccess
                 .toList();
         UnprovenRanges unproven = UnprovenRanges.observe(
                 context.notes(), clusterAccess.readHintLossSnapshot(context.cluster(), liveNodes, context.now()), ring);
-        Instant copyStart =
-                unproven.findCopyStart(cutover.comparison().datacenter()).orElse(Instant.EPOCH);
-        Set<String> writers = ring.peers().stream()
-                .map(Peer::datacenter)
-                .filter(datacenter -> !datacenter.equals(cutover.origin())
-                        && !datacenter.equals(cutover.destination())
-                        && !unproven.isIdleSince(datacenter, copyStart))
-                .collect(Collectors.toSet());
         OpenLosses due = cutover.findLosses(unproven, layout)
                 .selectDueForClients(DowntimeBound.allowsFullPass(context.cluster(), unproven));
         Instant comparedAt = unproven.findProvenAt(
                 due.flow(), cutover.comparison().keyspaces(), UnprovenRanges.Purpose.TRANSACTIONS);
+        Instant copyStart =
+                unproven.findCopyStart(cutover.comparison().datacenter()).orElse(Instant.EPOCH);
+        Set<String> writers = ring.peers().stream()
+                .map(Peer::datacenter)
+                .filter(datacenter -> !datacenter.equals(cutover.destination())
+                        && !unproven.isIdleSince(
+                                datacenter, datacenter.equals(cutover.origin()) ? comparedAt : copyStart))
+                .collect(Collectors.toSet());
         return downNodes.stream().anyMatch(node -> writers.contains(node.datacenter()))
                 || due.losses().stream()
                         .anyMatch(loss -> !loss.at().isAfter(comparedAt)
+                                || writers.contains(loss.datacenter())
                                 || (!loss.datacenter().equals(cutover.origin())
                                         && (loss.needsRepair() || !writers.isEmpty())));
     }
