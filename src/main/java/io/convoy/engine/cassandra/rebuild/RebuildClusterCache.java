@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 import javax.management.ObjectName;
 
@@ -82,15 +83,17 @@ final class RebuildClusterCache {
     }
 
     /**
-     * Returns the size of a keyspace on a node. The value is read once and then cached, which is accurate enough
-     * because the sizes only serve to weigh keyspaces against each other.
+     * Returns the size of a keyspace on an average node. It is measured once, on one node.
+     *
+     * @param relativeShare that node's share of the ring divided by the average, which is far from 1 with few tokens
      */
-    synchronized long getKeyspaceBytes(String keyspace, ClusterConnections clusterConnections, String node) {
+    synchronized long getKeyspaceBytes(
+            String keyspace, ClusterConnections clusterConnections, String node, DoubleSupplier relativeShare) {
         return keyspaceSizes.computeIfAbsent(keyspace, ignored -> {
             ObjectName metric = StorageService.toObjectName(
                     "org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=LiveDiskSpaceUsed");
-            return ((Number) clusterConnections.jmxNode(node).call(beans -> beans.getAttribute(metric, "Value")))
-                    .longValue();
+            Number bytes = (Number) clusterConnections.jmxNode(node).call(beans -> beans.getAttribute(metric, "Value"));
+            return Math.round(bytes.doubleValue() / relativeShare.getAsDouble());
         });
     }
 

@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,30 +58,34 @@ record RebuildSnapshot(
         // and is skipped.
         List<String> keyspaceNames =
                 step.keyspaces().stream().filter(replications::containsKey).toList();
-        RangeSplit split = ring.partitioner().endsWith("Murmur3Partitioner")
+        boolean hasMurmur3 = ring.partitioner().endsWith("Murmur3Partitioner");
+        // Listing the ranges of a large ring is expensive for a node, so keyspaces with one replication share the list.
+        Map<Replication, List<OwnedRange>> rangesByReplication = new HashMap<>();
+        Function<String, List<OwnedRange>> rangesOf = name ->
+                rangesByReplication.computeIfAbsent(replicationOf(name, replications), replication -> clusterConnections
+                        .rangeCache()
+                        .getOrLoad(name, replication, ring.describeWithAddresses(), jmx)
+                        .ranges());
+        ToLongFunction<String> bytesOf = name -> cache.getKeyspaceBytes(
+                name,
+                clusterConnections,
+                jmx.address(),
+                () -> hasMurmur3 ? computeRelativeShare(jmx.address(), nodes.sources(), rangesOf.apply(name)) : 1);
+        RangeSplit split = hasMurmur3
                 ? RangeSplit.findOrChoose(step, context, () -> keyspaceNames.stream()
-                        .mapToDouble(name -> (double) cache.getKeyspaceBytes(name, clusterConnections, jmx.address())
+                        .mapToDouble(name -> (double) bytesOf.applyAsLong(name)
                                 * nodes.sources().size()
                                 / Math.max(1, replicationOf(name, replications).replicasIn(step.source())))
                         .max()
                         .orElse(0))
                 : RangeSplit.NONE;
-        Map<Replication, List<OwnedRange>> rangesByReplication = new HashMap<>();
-        List<KeyspaceToRebuild> keyspacesToRebuild = new ArrayList<>();
-        for (String name : keyspaceNames) {
-            Replication replication = replicationOf(name, replications);
-            // Read the ranges once for all keyspaces with the same replication, which have the same ranges. Listing the
-            // ranges of a large ring is expensive for a node.
-            List<OwnedRange> ownedRanges =
-                    rangesByReplication.computeIfAbsent(replication, ignored -> clusterConnections
-                            .rangeCache()
-                            .getOrLoad(name, replication, ring.describeWithAddresses(), jmx)
-                            .ranges());
-            keyspacesToRebuild.add(new KeyspaceToRebuild(
-                    name,
-                    cache.getDefaultAssignment(step, replication, ownedRanges, split, nodes),
-                    cache.getKeyspaceBytes(name, clusterConnections, jmx.address())));
-        }
+        List<KeyspaceToRebuild> keyspacesToRebuild = keyspaceNames.stream()
+                .map(name -> new KeyspaceToRebuild(
+                        name,
+                        cache.getDefaultAssignment(
+                                step, replicationOf(name, replications), rangesOf.apply(name), split, nodes),
+                        bytesOf.applyAsLong(name)))
+                .toList();
         return new RebuildSnapshot(
                 nodes,
                 keyspacesToRebuild,
@@ -97,6 +103,20 @@ record RebuildSnapshot(
     /** Returns the source nodes that are up. */
     Set<String> liveSources() {
         return nodes.sources().stream().filter(liveNodes::contains).collect(Collectors.toSet());
+    }
+
+    /** Returns the node's share of the ring divided by that of an average source, or 1 if either has none. */
+    private static double computeRelativeShare(String node, Set<String> sources, List<OwnedRange> ranges) {
+        double own = sumShares(Set.of(node), ranges);
+        double total = sumShares(sources, ranges);
+        return own == 0 || total == 0 ? 1 : own * sources.size() / total;
+    }
+
+    private static double sumShares(Set<String> nodes, List<OwnedRange> ranges) {
+        return ranges.stream()
+                .mapToDouble(owned -> owned.range().fractionOfRing()
+                        * owned.replicas().stream().filter(nodes::contains).count())
+                .sum();
     }
 
     private static Stream<String> findEmptyDatacenters(RebuildNodes nodes, RebuildDatacenter step) {

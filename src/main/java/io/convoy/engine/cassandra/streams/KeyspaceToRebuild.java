@@ -8,7 +8,7 @@ import io.convoy.engine.cassandra.model.TokenRange;
  *
  * @param defaultAssignment the source nodes from which each new node streams each range while all sources are up;
  *     shared by all keyspaces with the same replication
- * @param bytesPerNode the keyspace's size on one source node
+ * @param bytesPerNode the keyspace's size on an average source node
  */
 public record KeyspaceToRebuild(String keyspace, DefaultSourceAssignment defaultAssignment, long bytesPerNode) {
 
