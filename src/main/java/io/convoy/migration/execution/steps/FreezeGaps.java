@@ -114,7 +114,23 @@ class FreezeGaps {
     private Optional<Outcome.Waiting> keepGapOpen(CycleScope scope) {
         return scope.findCycle()
                 .filter(cycle -> cycle.phase() == FreezeCycle.Phase.GAP)
-                .map(gap -> advanceGap(gap, scope));
+                .map(gap -> advanceGap(restartIfMissed(gap, scope), scope));
+    }
+
+    /** The poll after a gap's start releases the freeze. If it comes late, as after a crash, the gap's time has served no job. */
+    private FreezeCycle restartIfMissed(FreezeCycle gap, CycleScope scope) {
+        boolean isMissed = !scope.now().isBefore(gap.until())
+                && freezes.find(scope.cluster().name())
+                        .filter(freeze -> freeze.belongsTo(scope.run())
+                                && !freeze.isReleasing()
+                                && freeze.requestedAt().isBefore(gap.since()))
+                        .isPresent();
+        if (!isMissed) {
+            return gap;
+        }
+        FreezeCycle restarted = gap.beginGap(scope.longestFreeze(), gap.fraction(), scope.now());
+        scope.save(restarted);
+        return restarted;
     }
 
     private Outcome.Waiting advanceGap(FreezeCycle gap, CycleScope scope) {
