@@ -117,6 +117,17 @@ class OpenPermitsPreconditionTest {
     }
 
     @Test
+    void aGapThatPassedWithoutAPollBeginsAgain() {
+        now = planGap().until().plus(Duration.ofHours(2));
+
+        assertThat(check("rebuild-dc_new")).get().asString().contains("pauses for schema changes");
+        assertThat(guard.allowsDrops(cluster.name())).isTrue();
+
+        now = readCycle().until();
+        assertThat(check("rebuild-dc_new")).get().asString().contains("is over");
+    }
+
+    @Test
     void aGapEndsAfterHalfOfTheLongestFreezeAlthoughAJobStillWaits() {
         beginGapAfterARefusal();
 
@@ -219,19 +230,27 @@ class OpenPermitsPreconditionTest {
         return isAllowed.get();
     }
 
-    /** Begins a gap as the end of a poll would, and advances to its earliest end. */
+    /** Opens a gap, and advances to its earliest end. */
     private void beginGapAfterARefusal() {
+        FreezeCycle gap = planGap();
+        refuseTheJob();
+        now = gap.since();
+        assertThat(check("rebuild-dc_new")).isPresent();
+        now = gap.until();
+    }
+
+    /** Stores a gap as the end of a poll would. The next poll releases the freeze. */
+    private FreezeCycle planGap() {
         guard.addNode(cluster.name(), "node-of-" + cluster.name(), true);
         assertThat(check("rebuild-dc_new")).isEmpty();
         freezes.enforce(cluster, run);
         assertThat(guard.allowsDrops(cluster.name())).isFalse();
-        refuseTheJob();
 
         FreezeCycle gap = readCycle()
                 .beginGap(
                         Duration.ofHours(2), OptionalDouble.empty(), readCycle().until());
         gap.saveTo(notes, findStep("rebuild-dc_new").id());
-        now = gap.until();
+        return gap;
     }
 
     private void refuseTheJob() {
