@@ -64,7 +64,7 @@ final class MoveAims {
                             .as("working time / estimate")
                             .isBetween(0.8, 1.25);
                 } else if (shape.equals(ClusterShape.DOMINATED_REFERENCE)) {
-                    // The aims of 2.2 and 1.25 are missed. These bounds are the worst measured figures, rounded up.
+                    // The aims of 2.2 and 1.25 are missed. Some seeds exceed these bounds too; see benchmarks.md.
                     aims.assertThat(passes).as("data compared / data").isLessThanOrEqualTo(5.2);
                     aims.assertThat(figures.workingTimePerEstimate())
                             .as("working time / estimate")
