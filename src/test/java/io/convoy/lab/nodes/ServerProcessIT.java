@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.ServerLaunch;
 import io.convoy.lab.servers.ServerCommand;
 import java.nio.file.Files;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Launches a process that only waits. */
 class ServerProcessIT {
@@ -24,6 +27,9 @@ class ServerProcessIT {
     // The shell uses the marker, which is at the position where a JVM expects it, as its own name.
     private static final ServerCommand WAITING =
             new ServerCommand(List.of("/bin/sh", "-c", "while :; do sleep 1; done"), List.of(), Map.of());
+
+    /** No lab gives this address to a server. */
+    private static final String UNUSED_ADDRESS = "127.253.0.1";
 
     @TempDir
     Path temporary;
@@ -82,14 +88,22 @@ class ServerProcessIT {
                 .hasValueSatisfying(launch -> assertThat(launch.id()).isNotEqualTo(lost.id()));
     }
 
-    @Test
-    void aProcessThatDiesAtOnceIsReportedWithItsLastOutput() {
-        ServerCommand failing =
-                new ServerCommand(List.of("/bin/sh", "-c", "echo no such option >&2; exit 3"), List.of(), Map.of());
+    /** The start returns as soon as it has seen the process, so either it or the wait notices the death. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aProcessThatDiesBeforeItIsReadyIsReportedWithItsLastOutput(int lifetimeSeconds) {
+        String script = "sleep " + lifetimeSeconds + "; echo no such option >&2; exit 3";
+        ServerCommand failing = new ServerCommand(List.of("/bin/sh", "-c", script), List.of(), Map.of());
+        LabNode node = new LabNode(
+                new NodeDescription("orders", "orders-1", "dc1", "a", UNUSED_ADDRESS, "5.0.9", Map.of()), directory);
 
-        assertThatThrownBy(() -> process.start(failing, 1))
+        assertThatThrownBy(() -> {
+                    process.start(failing, 1);
+                    node.awaitReady(Duration.ofMinutes(1));
+                })
                 .isInstanceOf(LabException.class)
-                .hasMessageContaining("no such option");
+                .hasMessageContaining("no such option")
+                .hasMessageNotContaining("was not ready after");
     }
 
     @Test
