@@ -88,6 +88,22 @@ record ComparisonScope(
             boolean isUnsampled,
             Optional<ReplicaRepair> firstRepair,
             Set<String> withDifferenceRepair) {
+        return withProof(
+                isUnsampled,
+                firstRepair,
+                covered.isEmpty() ? Optional.empty() : Optional.of(covered.describe()),
+                Optional.of(withDifferenceRepair));
+    }
+
+    ComparisonScope withoutSampling() {
+        return withProof(true, repair, losses, keyspacesToRepair);
+    }
+
+    private ComparisonScope withProof(
+            boolean isUnsampled,
+            Optional<ReplicaRepair> firstRepair,
+            Optional<String> coveredLosses,
+            Optional<Set<String>> withDifferenceRepair) {
         return new ComparisonScope(
                 startSnapshot,
                 previousStartedAt,
@@ -98,29 +114,17 @@ record ComparisonScope(
                 provisional,
                 Optional.of(isUnsampled),
                 firstRepair,
-                covered.isEmpty() ? Optional.empty() : Optional.of(covered.describe()),
-                Optional.of(withDifferenceRepair));
+                coveredLosses,
+                withDifferenceRepair);
     }
 
-    ComparisonScope withoutSampling() {
-        return new ComparisonScope(
-                startSnapshot,
-                previousStartedAt,
-                nodesWithPossibleLoss,
-                fullyComparedKeyspaces,
-                fullyComparedTables,
-                scannedTables,
-                provisional,
-                Optional.of(true),
-                repair,
-                losses,
-                keyspacesToRepair);
+    boolean isSampled(VerifyDatacenter step, String keyspace) {
+        return PartSelection.of(step, Optional.of(this), keyspace).percent().isPresent();
     }
 
     /** A repair within a sample would hide the loss in the other parts. */
     boolean repairsDifferences(VerifyDatacenter step, String keyspace) {
-        return keyspacesToRepair.orElse(Set.of()).contains(keyspace)
-                && PartSelection.of(step, Optional.of(this), keyspace).percent().isEmpty();
+        return keyspacesToRepair.orElse(Set.of()).contains(keyspace) && !isSampled(step, keyspace);
     }
 
     boolean isProvisional() {

@@ -90,19 +90,15 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
 
     /** A repair within a sample would hide a faulty copy, and leave the rest of it as it is. */
     boolean canRepairMissedCounters(String keyspace) {
-        return isCopyFinished(keyspace) && !isSampled(keyspace);
+        return isCopyFinished(keyspace) && !scope.isSampled(step, keyspace);
     }
 
     /** Returns whether rows of a sample differ after a recorded event, which has then probably affected other parts too. */
     boolean hasSampleFoundLoss(Map<TablePart, SubrangeProgress> parts) {
         return parts.entrySet().stream()
-                        .anyMatch(part -> isSampled(part.getKey().keyspace())
+                        .anyMatch(part -> scope.isSampled(step, part.getKey().keyspace())
                                 && !part.getValue().differingKeys().isEmpty())
                 && !scopes.readOpenLosses().isEmpty();
-    }
-
-    private boolean isSampled(String keyspace) {
-        return PartSelection.of(step, Optional.of(scope), keyspace).percent().isPresent();
     }
 
     /**
@@ -114,7 +110,7 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
     boolean canRepairMissedRows(String keyspace, boolean keepsTombstones, OpenLosses open) {
         return open.losses().stream().anyMatch(loss -> keepsTombstones || isLostSource(loss))
                 && isCopyFinished(keyspace)
-                && !isSampled(keyspace);
+                && !scope.isSampled(step, keyspace);
     }
 
     /** Returns the time before which a write had to arrive by the copy, so that no lost hint explains its absence. */
@@ -164,7 +160,7 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes 
     boolean mayLackFailedWrites(Keyspace keyspace, Supplier<List<Peer>> replicas, OpenLosses open) {
         if (!SkippedSources.doesComparisonHideDisagreement(keyspace, step.source())
                 || !isCopyFinished(keyspace.name())
-                || isSampled(keyspace.name())
+                || scope.isSampled(step, keyspace.name())
                 || hasPassedFullComparison(keyspace.name())) {
             return false;
         }

@@ -333,16 +333,19 @@ final class DatacenterComparison {
         if (!completed.tables().isEmpty()) {
             rangesByTable.keySet().retainAll(completed.tables());
         }
-        rangesByTable.forEach((table, ranges) -> TokenSubrange.of(
-                        ranges.isEmpty() ? completed.command().ranges() : ranges)
-                .forEach(subrange -> {
-                    TablePart part = new TablePart(keyspace.name(), table, subrange);
-                    if (scope.repairsDifferences(step, keyspace.name()) && !counterTables.contains(table)) {
-                        differenceRepair = differenceRepair.plus(part);
-                    } else {
-                        openParts.put(part, SubrangeProgress.notStarted());
-                    }
-                }));
+        boolean repairsFirst = scope.repairsDifferences(step, keyspace.name());
+        rangesByTable.forEach((table, ranges) -> {
+            List<TablePart> parts = TokenSubrange.of(
+                            ranges.isEmpty() ? completed.command().ranges() : ranges)
+                    .stream()
+                    .map(subrange -> new TablePart(keyspace.name(), table, subrange))
+                    .toList();
+            if (repairsFirst && !counterTables.contains(table)) {
+                differenceRepair = differenceRepair.plus(parts);
+            } else {
+                parts.forEach(part -> openParts.put(part, SubrangeProgress.notStarted()));
+            }
+        });
     }
 
     /**

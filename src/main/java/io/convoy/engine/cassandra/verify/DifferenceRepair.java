@@ -34,9 +34,9 @@ record DifferenceRepair(List<TablePart> waiting, List<TablePart> batch, Optional
         return Stream.concat(batch.stream(), waiting.stream()).toList();
     }
 
-    DifferenceRepair plus(TablePart part) {
+    DifferenceRepair plus(List<TablePart> parts) {
         return new DifferenceRepair(
-                Stream.concat(waiting.stream(), Stream.of(part)).toList(), batch, progress);
+                Stream.concat(waiting.stream(), parts.stream()).toList(), batch, progress);
     }
 
     /** Begins with the table that has waited longest, unless a batch is in progress. */
