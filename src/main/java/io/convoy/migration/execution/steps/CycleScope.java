@@ -31,6 +31,9 @@ record CycleScope(
         boolean continuesFreeze,
         Instant now) {
 
+    /** The name of a copy of the run's latest freeze or gap, whichever step or repair owns it. */
+    private static final StepId LATEST = new StepId("latest");
+
     static CycleScope of(Position position, StepContext context) {
         boolean isFrozen = SchemaWindows.reliesOnFreeze(position);
         return new CycleScope(
@@ -58,12 +61,25 @@ record CycleScope(
     void save(FreezeCycle cycle) {
         if (cycle.phase() == FreezeCycle.Phase.GAP) {
             cycle.saveTo(notes, name);
+            cycle.saveTo(notes, LATEST);
             return;
         }
         FreezeCycle bounded = cycle.withUntil(Collections.min(List.of(cycle.until(), now.plus(longestFreeze))));
         // Whole minutes spare most polls a write.
         Instant leaseEnd = now.plus(FreezeCycle.LEASE_TIME).truncatedTo(ChronoUnit.MINUTES);
         (usesGuardrails() ? bounded : bounded.withLeaseUntil(leaseEnd)).saveTo(notes, name);
+        if (cycle.phase() == FreezeCycle.Phase.FROZEN) {
+            new FreezeCycle(bounded.phase(), bounded.since(), bounded.until(), bounded.fraction())
+                    .saveTo(notes, LATEST);
+        }
+    }
+
+    /** Returns when the gap after the run's latest freeze or repair is due, unless it has begun or was due long ago. */
+    Optional<Instant> findOutstandingGap() {
+        return FreezeCycle.find(notes, LATEST)
+                .filter(cycle -> cycle.phase() == FreezeCycle.Phase.FROZEN)
+                .map(FreezeCycle::until)
+                .filter(now.minus(longestFreeze)::isBefore);
     }
 
     Duration findCallTime() {

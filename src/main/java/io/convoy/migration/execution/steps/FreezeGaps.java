@@ -86,7 +86,8 @@ class FreezeGaps {
         }
         Optional<Outcome.Waiting> wait = awaitPermits(cluster);
         if (wait.isEmpty() && cycle.phase() == FreezeCycle.Phase.FREEZING) {
-            scope.save(FreezeCycle.beginFreeze(cycle.since(), scope.longestFreeze(), now));
+            FreezeCycle frozen = FreezeCycle.beginFreeze(cycle.since(), scope.longestFreeze(), now);
+            scope.save(skipsGaps ? frozen : keepOutstandingGap(frozen, scope));
         } else if (wait.isEmpty() && scope.findCallTime().isZero() && (skipsGaps || waitingJobs.count(cluster) == 0)) {
             // Without guardrails, only a job that has asked for a permit needs a gap.
             scope.save(FreezeCycle.beginFreeze(now, scope.longestFreeze(), now));
@@ -179,11 +180,21 @@ class FreezeGaps {
         Instant refusedSince = RestoredRecord.findTime(scope.notes())
                 .filter(restoredAt -> cycle.isEmpty() && restoredAt.isBefore(requestedAt))
                 .orElse(requestedAt);
-        scope.save(FreezeCycle.beginFreeze(
+        FreezeCycle frozen = FreezeCycle.beginFreeze(
                 refusedSince,
                 scope.longestFreeze(),
-                cycle.isEmpty() && scope.continuesFreeze() ? requestedAt : scope.now()));
+                cycle.isEmpty() && scope.continuesFreeze() ? requestedAt : scope.now());
+        scope.save(cycle.isEmpty() ? keepOutstandingGap(frozen, scope) : frozen);
         return Optional.empty();
+    }
+
+    /** A copy or a repair can directly follow another. The jobs that still wait then get the gap that they were told. */
+    private FreezeCycle keepOutstandingGap(FreezeCycle frozen, CycleScope scope) {
+        return scope.findOutstandingGap()
+                .filter(due -> due.isBefore(frozen.until())
+                        && waitingJobs.count(scope.cluster().name()) > 0)
+                .map(due -> frozen.withUntil(Collections.max(List.of(due, scope.now()))))
+                .orElse(frozen);
     }
 
     private static Outcome.Waiting report(FreezeCycle gap, String detail, Duration checkAgainAfter) {

@@ -194,6 +194,22 @@ class OpenPermitsPreconditionTest {
     }
 
     @Test
+    void aFreezeThatFollowsARepairKeepsTheGapThatARefusedJobWasTold() {
+        guard.addNode(cluster.name(), "node-of-" + cluster.name(), true);
+        guard.setActivity(cluster.name(), StreamActivity.QUIET);
+        assertThat(mayStream("repair-system_auth")).isFalse();
+        assertThat(countMinutesOfRepair(100)).isEqualTo(100);
+        Instant promised =
+                FreezeCycle.find(notes, FreezeCycle.REPAIRS).orElseThrow().until();
+        refuseTheJob();
+
+        assertThat(check("rebuild-dc_new")).isEmpty();
+
+        assertThat(readCycle().until()).isEqualTo(promised);
+        freezes.release(cluster, run);
+    }
+
+    @Test
     void aRestingRunEndsItsLeaseWhenNoNodeRepairs() {
         PlannedStep step = findStep("repair-system_auth");
         assertThat(mayStream("repair-system_auth")).isFalse();
