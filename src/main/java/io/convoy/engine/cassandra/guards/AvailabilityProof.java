@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps clients from being sent to a datacenter whose nodes are down. A rollback and a start of stopped clients
- * tolerate one down node, because there waiting harms the clients more than a missing replica does.
+ * Keeps clients from being sent to a datacenter whose nodes are down. A start of stopped clients tolerates one
+ * down node, because waiting harms them more. So does a rollback, if every keyspace keeps its quorum without that node.
  */
 @Singleton
 final class AvailabilityProof implements ClientGateProof {
@@ -44,7 +44,8 @@ final class AvailabilityProof implements ClientGateProof {
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
         String destination = cutover.destination();
-        Ring ring = clusterAccess.readReplicaLayout(context.cluster()).ring();
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        Ring ring = layout.ring();
         int nodeCount = ring.peersIn(destination).size();
         if (nodeCount == 0) {
             return Optional.of(new Outcome.Blocked(
@@ -56,7 +57,8 @@ final class AvailabilityProof implements ClientGateProof {
                 .filter(node -> node.datacenter().equals(destination))
                 .map(Peer::address)
                 .toList();
-        boolean isUrgent = cutover.isRollback() || gate.action() == ClientGate.Action.START;
+        boolean isUrgent = gate.action() == ClientGate.Action.START
+                || (cutover.isRollback() && hasQuorumWithoutOneNode(layout, destination, context));
         int tolerated = isUrgent && nodeCount > 1 ? 1 : 0;
         return downNodes.size() <= tolerated
                 ? Optional.empty()
@@ -64,5 +66,13 @@ final class AvailabilityProof implements ClientGateProof {
                         RunCode.NODES_DOWN,
                         "Nodes of " + destination + " are down. Start or replace " + String.join(", ", downNodes),
                         ClientCutover.POLL_INTERVAL));
+    }
+
+    private static boolean hasQuorumWithoutOneNode(
+            GuardClusterAccess.ReplicaLayout layout, String datacenter, StepContext context) {
+        return layout.keyspaces().keySet().stream()
+                .filter(keyspace -> !ClientCutover.isManaged(keyspace, context))
+                .map(keyspace -> layout.countReplicas(keyspace, datacenter))
+                .noneMatch(replicas -> replicas == 1 || replicas == 2);
     }
 }

@@ -350,6 +350,17 @@ class ClientGateProofsTest {
     }
 
     @Test
+    void runningClientsDoNotReturnToAKeyspaceThatLacksItsQuorum() {
+        reach(position.plan(), "cutover", Direction.BACK);
+        ring.keyspaces.put("shop", perDatacenter("dc_old", 2, target, 2));
+        oldNode.isUp = false;
+        assertThat(listObjections()).containsExactly("proof:availability");
+
+        oldNode.isUp = true;
+        assertThat(poll()).isEmpty();
+    }
+
+    @Test
     void clientsLeaveADeadDatacenterAsSoonAsTheMissedWritesAreAccepted() {
         assertThat(poll()).isEmpty();
         position = new Position(position.plan(), position.step(), Direction.BACK);
