@@ -53,6 +53,7 @@ public final class SimulatedConvoy {
     private final Beans beans;
     private final ConvoyLink link;
     private boolean isBeingPolled;
+    private Instant observedAt = Instant.EPOCH;
     private Instant downUntil = Instant.MIN;
     private Optional<Duration> pendingKill = Optional.empty();
     private Optional<Backup> committedAtKill = Optional.empty();
@@ -71,7 +72,7 @@ public final class SimulatedConvoy {
         VirtualTime.every(DRIFT_INTERVAL, this::checkDrift);
         world.observeOutages(() -> {
             VirtualTime.after(SERVERS_LEFTOVERS_INTERVAL, this::checkFreezeLeftovers);
-            VirtualTime.after(SERVERS_OBSERVATION_INTERVAL, this::observe);
+            VirtualTime.after(SERVERS_OBSERVATION_INTERVAL, this::observeOutage);
         });
     }
 
@@ -242,7 +243,16 @@ public final class SimulatedConvoy {
         });
     }
 
+    /** An observation that closely follows another reads nothing. The server's next one must then not be left out. */
+    private void observeOutage() {
+        if (VirtualTime.since(observedAt).compareTo(SERVERS_OBSERVATION_INTERVAL) < 0) {
+            VirtualTime.after(SERVERS_OBSERVATION_INTERVAL, this::observe);
+        }
+        observe();
+    }
+
     private void observe() {
+        observedAt = VirtualTime.now();
         execute(() -> get(Runner.class).observe(id()));
     }
 
