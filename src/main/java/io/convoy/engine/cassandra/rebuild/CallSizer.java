@@ -1,11 +1,13 @@
 package io.convoy.engine.cassandra.rebuild;
 
 import io.convoy.engine.cassandra.preflight.WorkRates;
+import io.convoy.engine.cassandra.streams.RebuildCall;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Sizes each new node's rebuild calls so that they end within a given time, from the rate of its previous call. After a
@@ -25,7 +27,7 @@ final class CallSizer {
     private static final long DEFAULT_SOURCE_RATE =
             WorkRates.DEFAULT.streamingRate().bytes();
 
-    private record StartedCall(double bytes, Instant startedAt) {}
+    private record StartedCall(RebuildCall call, double bytes, Instant startedAt) {}
 
     private final Map<String, StartedCall> startedByNode = new HashMap<>();
     private final Map<String, Double> ratesByNode = new HashMap<>();
@@ -51,11 +53,16 @@ final class CallSizer {
         return Math.max(1, (long) Math.max(minBytes, rate * callTime.toMillis() / 1000));
     }
 
-    synchronized void recordStart(String target, double bytes, Instant now) {
-        startedByNode.put(target, new StartedCall(bytes, now));
+    synchronized void recordStart(RebuildCall call, double bytes, Instant now) {
+        startedByNode.put(call.target(), new StartedCall(call, bytes, now));
     }
 
-    /** Discards the measurement of a call that has failed, or after which the node was idle. */
+    /** Keeps the measurements of the calls that run or have succeeded. One that failed, or never began, would seem very fast. */
+    synchronized void retainCalls(Set<RebuildCall> calls) {
+        startedByNode.values().removeIf(started -> !calls.contains(started.call()));
+    }
+
+    /** Discards the measurement of a call after which the node was idle. */
     synchronized void discardCall(String target) {
         startedByNode.remove(target);
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -50,7 +51,12 @@ final class NodeRebuildRunner {
             Optional<OpenRebuildCall> openCall,
             List<RebuildCall> completedCalls,
             List<StreamPlan> runningStreams,
-            Optional<String> failure) {}
+            Optional<String> failure) {
+
+        Stream<RebuildCall> streamUnfailedCalls() {
+            return Stream.concat(completedCalls.stream(), openCall.map(OpenRebuildCall::call).stream());
+        }
+    }
 
     NodeRebuildRunner(
             StorageService jmx, NodeCapabilities node, String sourceDatacenter, RebuildCallTracker callTracker) {

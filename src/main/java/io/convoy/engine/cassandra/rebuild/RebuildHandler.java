@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Rebuilds a new datacenter from a source datacenter, so that no write that had reached a quorum is lost. A plain
@@ -210,10 +211,11 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                 activeNodes,
                 createNodeTask(step, clusterConnections, cache, state, createSchedule(plan, state), callTime, now),
                 connections.executor());
-        reports.results().forEach((target, report) -> {
-            state.applyReport(target, report, now);
-            report.failure().ifPresent(failure -> cache.callSizer().discardCall(target));
-        });
+        reports.results().forEach((target, report) -> state.applyReport(target, report, now));
+        cache.callSizer()
+                .retainCalls(reports.results().values().stream()
+                        .flatMap(NodeRebuildRunner.NodeRebuildReport::streamUnfailedCalls)
+                        .collect(Collectors.toSet()));
         boolean anyCallCompleted = reports.results().values().stream()
                 .anyMatch(report -> !report.completedCalls().isEmpty());
         RebuildPlan remainingPlan = anyCallCompleted ? planRemainingWork(snapshot, state) : plan;
@@ -299,7 +301,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             Instant now) {
         long bytes = sizer.sizeNextCall(target, callTime, step.bytesPerSecond(), now);
         Optional<RebuildCall> call = callTime.isZero() ? Optional.empty() : schedule.nextCall(target, bytes);
-        call.ifPresent(started -> sizer.recordStart(target, schedule.estimateBytes(started), now));
+        call.ifPresent(started -> sizer.recordStart(started, schedule.estimateBytes(started), now));
         return call;
     }
 

@@ -2,9 +2,14 @@ package io.convoy.engine.cassandra.rebuild;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.engine.cassandra.model.TokenRange;
+import io.convoy.engine.cassandra.streams.RebuildCall;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CallSizerTest {
@@ -16,7 +21,7 @@ class CallSizerTest {
     @Test
     void eachNodeStartsAtAQuarterOfTheThrottleAndThenUsesItsOwnRate() {
         assertThat(sizeCall("a", 0)).isEqualTo(100 * 60);
-        sizer.recordStart("a", 6_000, START);
+        sizer.recordStart(callOf("a"), 6_000, START);
 
         assertThat(sizeCall("a", 20)).isEqualTo(300 * 60);
         assertThat(sizeCall("b", 20)).isEqualTo(100 * 60);
@@ -24,8 +29,8 @@ class CallSizerTest {
 
     @Test
     void aVeryShortOrDiscardedCallDoesNotLowerTheRate() {
-        sizer.recordStart("a", 1, START);
-        sizer.recordStart("b", 6_000, START);
+        sizer.recordStart(callOf("a"), 1, START);
+        sizer.recordStart(callOf("b"), 6_000, START);
         sizer.discardCall("b");
 
         assertThat(sizeCall("a", 1)).isEqualTo(100 * 60);
@@ -34,16 +39,31 @@ class CallSizerTest {
 
     @Test
     void theOverheadOfASmallKeyspaceDoesNotShrinkTheNextCall() {
-        sizer.recordStart("a", 10, START);
+        sizer.recordStart(callOf("a"), 10, START);
 
         assertThat(sizeCall("a", 20)).isEqualTo(100 * 60);
     }
 
     @Test
     void aSlowNodeStillGetsTheMinimumSize() {
-        sizer.recordStart("a", 600, START);
+        sizer.recordStart(callOf("a"), 600, START);
 
         assertThat(sizeCall("a", 600)).isEqualTo(100 * 5);
+    }
+
+    @Test
+    void aCallThatNeverRanDoesNotRaiseTheRate() {
+        sizer.recordStart(callOf("a"), 6_000, START);
+        sizer.recordStart(callOf("b"), 6_000, START);
+
+        sizer.retainCalls(Set.of(callOf("b")));
+
+        assertThat(sizeCall("a", 2)).isEqualTo(100 * 60);
+        assertThat(sizeCall("b", 20)).isEqualTo(300 * 60);
+    }
+
+    private static RebuildCall callOf(String node) {
+        return new RebuildCall(node, "shop", Map.of("source", List.of(new TokenRange("0", "1"))));
     }
 
     private long sizeCall(String node, int second) {
