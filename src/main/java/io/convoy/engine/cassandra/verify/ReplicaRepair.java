@@ -68,10 +68,14 @@ record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource, Optio
         if (hostIds.isEmpty()) {
             return Optional.empty();
         }
-        long lostCopies = unproven.countLostStorages(step.source()) + unproven.countLostStorages(step.datacenter());
+        // Each new replica copies from another old one, so a lost one may have had the only copy of that replica's
+        // rows.
+        boolean hasLostCopy = unproven.countLostStorages(step.datacenter()) > 0;
+        long lostSources = unproven.countLostStorages(step.source());
         Set<String> withSource = keyspaces.stream()
                 .filter(keyspace -> !nodesWithMinorityWrites.isEmpty()
-                        || lostCopies >= (keyspace.replication().replicasIn(step.datacenter()) + 1) / 2)
+                        || hasLostCopy
+                        || lostSources >= (keyspace.replication().replicasIn(step.datacenter()) + 1) / 2)
                 .map(Keyspace::name)
                 .collect(Collectors.toSet());
         List<String> shortLived = keyspaces.stream()
