@@ -162,7 +162,8 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                 context,
                 "No replica is removed while nodes are down. Start " + listAddresses(downNodes)
                         + (context.cluster().movesWithinKubernetes()
-                                ? ". If its cass-operator is paused, send POST /api/v0/lifecycle/start to the Management API of each restarted pod"
+                                ? ". If its cass-operator is paused, send POST /api/v0/lifecycle/start to the Management API of each restarted pod,"
+                                        + " and remove a node that has lost its volume with 'nodetool removenode'"
                                 : ""),
                 downNodes.stream().map(ReplicaRemoval::describeNodeLoss).toList(),
                 POLL_INTERVAL);

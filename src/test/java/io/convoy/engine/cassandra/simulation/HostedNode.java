@@ -103,6 +103,10 @@ public final class HostedNode {
         return new HostedNode(cluster, cluster.membership.replace(server, address));
     }
 
+    public void remove() {
+        cluster.membership.remove(server);
+    }
+
     public void repairLocally() {
         cluster.membership.repairLocally(server);
     }

@@ -80,6 +80,9 @@ final class ClusterOwners {
         if (message.contains("/api/v0/lifecycle/start")) {
             oldSite.record("the owner starts the stopped nodes through their Management API");
             oldSite.listPods().forEach(StatefulPod::restartCassandra);
+            if (message.contains("lost its volume with 'nodetool removenode'")) {
+                removeLostNodes();
+            }
             return true;
         }
         if (message.contains("resume it yourself")) {
@@ -88,6 +91,18 @@ final class ClusterOwners {
             return true;
         }
         return false;
+    }
+
+    private void removeLostNodes() {
+        oldSite.planes.stream()
+                .filter(plane -> plane.cassOperator.isPaused())
+                .flatMap(plane -> plane.pods.stream())
+                .flatMap(pod -> pod.node.stream())
+                .filter(node -> node.isLost() && node.isMember())
+                .forEach(node -> {
+                    oldSite.record("the owner removes " + node.address() + " from the ring");
+                    node.remove();
+                });
     }
 
     private Consumer<Chosen> onCluster(Consumer<Site> change) {

@@ -3,7 +3,6 @@ package io.convoy.engine.k8ssandra.simulation;
 import static io.convoy.simulation.search.Fault.DURATION;
 
 import io.convoy.engine.cassandra.simulation.HostedNode;
-import io.convoy.migration.network.LostNodeService;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.VirtualTime;
@@ -91,15 +90,10 @@ record KubernetesFaults(Site oldSite, Site newSite, SimulatedConvoy convoy) {
                 });
     }
 
-    /** The owner has cass-operator replace the node, and repairs it unless a rebuild runs, as the manual says. While
-     * cass-operator is paused, the owner declares the node lost. */
+    /** The owner has cass-operator replace the node, and repairs it unless a rebuild runs, as the manual says. */
     private void replace(Site site, StatefulPod pod, HostedNode lost) {
         if (!lost.isMember() || !pod.isWanted) {
             return;
-        }
-        if (site.planes.stream().anyMatch(plane -> plane.pods.contains(pod) && plane.cassOperator.isPaused())) {
-            convoy.submit(() -> convoy.get(LostNodeService.class)
-                    .recordLoss(convoy.id(), lost.address(), "gone", SimulatedConvoy.OPERATOR));
         }
         if (pod.address.isEmpty()
                 || site.ring.listMembers(pod.datacenter).stream().anyMatch(node -> !node.isUp() && !node.isLost())
