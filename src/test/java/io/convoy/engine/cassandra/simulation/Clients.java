@@ -173,6 +173,9 @@ final class Clients {
             return;
         }
         row.acknowledged = cluster.rows.createCell(kind);
+        if (kind == Cell.Kind.TOMBSTONE) {
+            row.deletions.add(row.acknowledged);
+        }
         for (Server replica : ring.listReplicas(row.table.keyspace(), row.token)) {
             if (ring.canReach(coordinator, replica) && (!isLinkSlow || replica.isNew() == coordinator.isNew())) {
                 cluster.rows.apply(row, replica, row.acknowledged);

@@ -71,18 +71,21 @@ final class Hints {
                             .truncatedAt
                             .getOrDefault(hint.row().table.id(), Instant.MIN))) {
                 rows.apply(hint.row(), target.get(), hint.cell());
-                if (hint.row().acknowledged.kind() == Cell.Kind.TOMBSTONE
-                        && hint.cell().isValue()
-                        && hint.row().readOn(target.get()).equals(hint.cell())
-                        && listCarrying(hint.row(), hint.row().acknowledged, target.get())
-                                .findAny()
-                                .isEmpty()) {
-                    staleDeliveries.add(new StaleDelivery(target.get(), hint.cell(), hint.row().acknowledged));
-                }
+                recordIfStale(hint, target.get());
             }
             hint.holder().count("type=HintsService,name=HintsSucceeded");
         }
         return true;
+    }
+
+    private void recordIfStale(Hint hint, Server target) {
+        SampleRow row = hint.row();
+        if (hint.cell().isValue() && row.readOn(target).equals(hint.cell())) {
+            row.deletions.stream()
+                    .filter(deletion -> deletion.isNewerThan(hint.cell())
+                            && listCarrying(row, deletion, target).findAny().isEmpty())
+                    .forEach(deletion -> staleDeliveries.add(new StaleDelivery(target, hint.cell(), deletion)));
+        }
     }
 
     void loseUnflushed(Server server) {

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ final class SampleRow {
 
     /** The latest write, deletion or truncation that a client has seen succeed. */
     Cell acknowledged = Cell.NONE;
+
+    /** The deletions that clients have made, including those that a later value has replaced. */
+    final List<Cell> deletions = new ArrayList<>();
 
     /** Whether the row began as a write that failed before the move, and reached no quorum. */
     boolean isFailedWrite;
