@@ -116,11 +116,22 @@ final class DataInvariants {
     private boolean isOvertakenUnderClients(SampleRow row, Cell deletion, Application application) {
         Set<String> datacenters = datacentersAtDeletion.get(deletion);
         return datacenters != null
-                && listDatacenters(row).containsAll(datacenters)
+                && datacenters.stream()
+                        .allMatch(datacenter -> listDatacenters(row).contains(datacenter)
+                                || isWithdrawalUnrelated(datacenter, row, deletion, application))
                 && !deletion.isOlderThan(VirtualTime.since(application.movedAt))
                 && ring.listReplicas(row, application.datacenter).stream()
                         .anyMatch(replica -> cluster.hints.staleDeliveries.contains(
                                 new Hints.StaleDelivery(replica, row.readOn(replica), deletion)));
+    }
+
+    /** Another pair's withdrawal may come first while the deletion exists. The clients' own pair must then be repaired before its turn. */
+    private boolean isWithdrawalUnrelated(String withdrawn, SampleRow row, Cell deletion, Application application) {
+        String predecessor = application.datacenter.replace("new", "old");
+        return application.datacenter.startsWith("new")
+                && !withdrawn.equals(predecessor)
+                && ring.listReplicas(row, predecessor).stream()
+                        .anyMatch(replica -> has(replica, row, deletion, Instant.MAX));
     }
 
     private Set<String> listDatacenters(SampleRow row) {
