@@ -31,8 +31,10 @@ record RollbackCatchUp(
             return Optional.empty();
         }
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
-        if (isForgotten
-                && cutover.comparison().keyspaces().stream()
+        ClientCutover extended = cutover.withLateKeyspaces(layout, context);
+        // A restored rollback may have withdrawn the new replicas, behind their guards, and deleted their nodes since.
+        if (RestoredRecord.existsIn(context.notes())
+                && extended.comparison().keyspaces().stream()
                         .allMatch(keyspace -> ClientCutover.isManaged(keyspace, context)
                                 || layout.countReplicas(keyspace, cutover.origin()) == 0)) {
             return Optional.empty();
@@ -65,7 +67,6 @@ record RollbackCatchUp(
             return block("The writes of " + cutover.origin() + " do not reach " + cutover.destination()
                     + ". Restore the network between them");
         }
-        ClientCutover extended = cutover.withLateKeyspaces(layout, context);
         Optional<Peer> downOldNode = downNodes.stream()
                 .filter(node -> node.datacenter().equals(cutover.destination()))
                 .findFirst();

@@ -165,7 +165,8 @@ final class RestoredRunCheck implements StepPrecondition {
                 RunCode.NODES_UNREADABLE,
                 context,
                 "Nodes that do not answer may have temporary settings that the backup of this run does not know. The run continues when "
-                        + Texts.abbreviateList(nodes, 20) + " can be read, or have been declared lost",
+                        + Texts.abbreviateList(nodes, 20) + " can be read, or have been declared lost."
+                        + " If the run has deleted them since the backup, waive this check",
                 List.of(RestoredRecord.toObjection(context.notes())),
                 POLL_INTERVAL);
     }

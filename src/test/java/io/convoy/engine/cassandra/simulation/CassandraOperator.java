@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +28,9 @@ final class CassandraOperator {
     private static final Pattern FULL_REPAIR = Pattern.compile("nodetool repair --full (\\w+)");
     private static final Pattern CLIENT_OBJECTION = Pattern.compile("early-reads:\\w+|client:requests@\\S+Z");
     private static final Pattern DOWNTIME_OBJECTION = Pattern.compile("restore:downtime@[0-9T:-]+Z");
+    private static final Pattern RESTORE_OBJECTION = Pattern.compile("restore:[0-9T:-]+Z");
+    private static final Pattern UNREAD_NODES =
+            Pattern.compile("continues when (.+) can be read.*If the run has deleted them");
     private static final Pattern RANGE_OBJECTION = Pattern.compile("table:[\\w.]+@-?\\d+:-?\\d+");
     private static final Pattern REQUESTS = Pattern.compile("client:requests@(\\w+)/(\\S+Z)");
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
@@ -52,8 +56,21 @@ final class CassandraOperator {
                 || repair(message)
                 || truncateAgain(message)
                 || waiveClients(message)
+                || waiveDeletedNodes(message)
                 || enableBinary(message)
                 || waiveRanges(message);
+    }
+
+    private boolean waiveDeletedNodes(String message) {
+        Matcher unread = UNREAD_NODES.matcher(message);
+        if (!unread.find()) {
+            return false;
+        }
+        List<String> deleted = ring.members.stream()
+                .filter(server -> server.isVolumeDeleted)
+                .map(server -> server.address)
+                .toList();
+        return deleted.containsAll(List.of(unread.group(1).split(", | and "))) && waive(RESTORE_OBJECTION, message);
     }
 
     private boolean enableBinary(String message) {

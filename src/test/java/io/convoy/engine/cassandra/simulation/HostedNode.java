@@ -87,6 +87,7 @@ public final class HostedNode {
     /** Deletes the node's rows on request. Unlike {@link #loseVolume}, this excuses no loss. */
     public void deleteVolume() {
         stop();
+        server.isVolumeDeleted = true;
         cluster.rows.listAll().filter(row -> row.cells.remove(server) != null).forEach(cluster.rows.changed::add);
         if (!isMember()) {
             ring.machines.remove(server.address);

@@ -59,6 +59,9 @@ final class Server {
     /** Whether the machine is gone for good, with its disk. */
     boolean isLost;
 
+    /** Whether its Kubernetes volume was deleted on request. */
+    boolean isVolumeDeleted;
+
     /** The number of overlapping causes that keep the node down. */
     int outages;
 
