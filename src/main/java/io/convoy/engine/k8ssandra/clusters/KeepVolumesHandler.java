@@ -18,6 +18,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Annotates the CassandraDatacenter resources in the old Kubernetes cluster so that their volumes survive an accidental
@@ -38,12 +40,27 @@ final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
                 step, KubernetesSides.of(context.cluster(), kubernetesClients).source()));
     }
 
+    /** Returns the names of the step's datacenters whose volumes would survive their deletion. */
+    static Stream<String> streamProtected(KeepVolumes step, KubernetesSide side) {
+        return IntStream.range(0, step.datacenters().size())
+                .mapToObj(i -> side.find(
+                        ResourceKind.CASSANDRA_DATACENTER,
+                        findPlace(step, i, side),
+                        step.datacenters().get(i)))
+                .flatMap(Optional::stream)
+                .filter(resource -> new CassandraDatacenter(resource).keepsVolumes())
+                .map(resource -> resource.name());
+    }
+
+    private static Place findPlace(KeepVolumes step, int index, KubernetesSide side) {
+        return step.locations().map(locations -> locations.get(index).place()).orElseGet(side::home);
+    }
+
     @NeedsNoProof("The annotation takes effect only when the datacenter is deleted, which needs a proof.")
     static Outcome annotateDatacenters(KeepVolumes step, KubernetesSide side) {
         for (int i = 0; i < step.datacenters().size(); i++) {
             String name = step.datacenters().get(i);
-            Place place =
-                    step.locations().isPresent() ? step.locations().get().get(i).place() : side.home();
+            Place place = findPlace(step, i, side);
             Optional<CassandraDatacenter> datacenter =
                     side.find(ResourceKind.CASSANDRA_DATACENTER, place, name).map(CassandraDatacenter::new);
             if (datacenter.isEmpty() && step.kept()) {
