@@ -160,11 +160,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         Optional<Outcome> downNodeObjection = StepObjections.raise(
                 RunCode.NODES_DOWN,
                 context,
-                "No replica is removed while nodes are down. Start " + listAddresses(downNodes)
-                        + (context.cluster().movesWithinKubernetes()
-                                ? ". If its cass-operator is paused, send POST /api/v0/lifecycle/start to the Management API of each restarted pod,"
-                                        + " and remove a node that has lost its volume with 'nodetool removenode'"
-                                : ""),
+                "No replica is removed while nodes are down. Start " + listAddresses(downNodes),
                 downNodes.stream().map(ReplicaRemoval::describeNodeLoss).toList(),
                 POLL_INTERVAL);
         if (downNodeObjection.isPresent()) {

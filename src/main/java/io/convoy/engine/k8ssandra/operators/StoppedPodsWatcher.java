@@ -1,0 +1,84 @@
+package io.convoy.engine.k8ssandra.operators;
+
+import io.convoy.engine.cassandra.connection.CassandraConnections;
+import io.convoy.engine.cassandra.connection.ClusterConnections;
+import io.convoy.engine.cassandra.connection.UnreachableClusterException;
+import io.convoy.engine.cassandra.connection.UnreachableException;
+import io.convoy.engine.cassandra.ring.GossipView;
+import io.convoy.engine.cassandra.ring.Peer;
+import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
+import io.convoy.migration.plan.model.KubernetesStep.PauseOperators;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Names the old nodes that are down after the pause of a cass-operator. It starts and replaces none, so no step would get them back. */
+@Singleton
+final class StoppedPodsWatcher implements RunWatcher {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
+
+    private final CassandraConnections connections;
+
+    StoppedPodsWatcher(CassandraConnections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public Optional<Outcome> watch(Position position, StepContext context) {
+        Set<String> datacenters = listNeededDatacenters(position);
+        if (datacenters.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = String.join(", ", listDownNodes(connections.forCluster(context.cluster()), datacenters));
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Outcome.NeedsOperator.of(
+                        RunCode.NODES_DOWN,
+                        "Nodes are down, and a paused cass-operator does not start them: " + names,
+                        List.of("Send POST /api/v0/lifecycle/start to the Management API of each restarted pod."
+                                + " Remove a node that has lost its volume with 'nodetool removenode'."),
+                        POLL_INTERVAL));
+    }
+
+    /** Only a cass-operator is paused after the point of no return. A decommission removes its datacenter's down nodes itself. */
+    private static Set<String> listNeededDatacenters(Position position) {
+        if (position.completedSteps(Step.class)
+                .dropWhile(step -> !step.traits().has(StepTrait.Flag.POINT_OF_NO_RETURN))
+                .noneMatch(PauseOperators.class::isInstance)) {
+            return Set.of();
+        }
+        Set<String> leaving = position.startedSteps(DecommissionNode.class)
+                .map(DecommissionNode::datacenter)
+                .collect(Collectors.toSet());
+        return position.laterSteps(DecommissionNode.class)
+                .map(DecommissionNode::datacenter)
+                .filter(datacenter -> !leaving.contains(datacenter))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> listDownNodes(ClusterConnections cluster, Set<String> datacenters) {
+        try {
+            Ring ring = Ring.of(cluster);
+            GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), cluster);
+            return ring.peers().stream()
+                    .filter(node -> datacenters.contains(node.datacenter()))
+                    .map(Peer::address)
+                    .filter(address -> gossip.isKnown() && !gossip.liveNodes().contains(address))
+                    .toList();
+        } catch (UnreachableException | UnreachableClusterException e) {
+            // The step reports a cluster that cannot be read.
+            return List.of();
+        }
+    }
+}
