@@ -170,12 +170,13 @@ class RepeatedComparisonTest {
     }
 
     @Test
-    void aReplacementWithItsPredecessorsHostIdIsRepairedWithinItsDatacenter() {
+    void aReplacementWithItsPredecessorsHostIdIsRepairedWithTheOldReplicas() {
         ring.newNode.startMillis++;
         ring.newNode.storageId = Optional.of(2L);
 
-        assertThat(compare(AGAIN)).containsExactly("repair of " + NEW, EVERY_TABLE);
+        assertThat(compare(AGAIN)).containsExactly("repair of " + NEW + "," + OLD);
         assertThat(compare(AGAIN)).isEmpty();
+        assertThat(withdraw()).containsExactly(EVERY_TABLE);
     }
 
     @ParameterizedTest
@@ -203,7 +204,7 @@ class RepeatedComparisonTest {
         assertThat(run.isAllowedWithin(1, guards)).isFalse();
         ring.newNode.startMillis++;
 
-        assertThat(withdraw()).startsWith("repair of " + NEW).containsOnlyOnce(EVERY_TABLE);
+        assertThat(withdraw()).startsWith("repair of " + NEW + "," + OLD).containsOnlyOnce(EVERY_TABLE);
         assertThat(withdraw()).isEmpty();
     }
 
