@@ -1,4 +1,4 @@
-package io.convoy.engine.k8ssandra.operators;
+package io.convoy.engine.cassandra.nodes;
 
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
