@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LabTest {
 
     private static final RecordedProcess DEAD =
-            new RecordedProcess(ProcessHandle.current().pid(), 0);
+            new RecordedProcess(ProcessHandle.current().pid(), 0, null);
 
     @TempDir
     Path temporary;
