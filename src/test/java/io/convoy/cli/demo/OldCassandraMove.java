@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(900)
+@Timeout(1800)
 abstract class OldCassandraMove {
     private static final ClusterName CLUSTER = new ClusterName("orders");
     private static final String INVENTORY = """

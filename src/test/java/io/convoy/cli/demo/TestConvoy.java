@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A Convoy server in its own process, which tests can kill and restart. It also offers the API calls of an operator.
@@ -213,10 +214,15 @@ final class TestConvoy implements AutoCloseable {
     }
 
     private JsonNode awaitRun(String runId, Predicate<JsonNode> condition) {
-        return await().atMost(STEP_TIMEOUT)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(400))
-                .until(() -> failIfNeedsAttention(client().get("/runs/" + runId)), condition);
+        try {
+            return await().atMost(STEP_TIMEOUT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(400))
+                    .until(() -> failIfNeedsAttention(client().get("/runs/" + runId)), condition);
+        } catch (ConditionTimeoutException e) {
+            // A CI service may show only the first line of a failure.
+            throw new AssertionError("The run did not get there: " + readExplanation(), e);
+        }
     }
 
     /**
