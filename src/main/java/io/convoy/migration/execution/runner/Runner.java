@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jboss.logging.MDC;
 
@@ -61,7 +62,7 @@ public class Runner {
     private final StepHandlerRegistry handlers;
     private final List<StepPrelude> preludes;
     private final ClientGates gates;
-    private final HandlerDecorator decorator;
+    private final List<HandlerDecorator> decorators;
     private final DeletionGuards guards;
     private final RunWatchers watchers;
     private final StreamSupervisor streams;
@@ -77,7 +78,7 @@ public class Runner {
             StepHandlerRegistry handlers,
             @All List<StepPrelude> preludes,
             ClientGates gates,
-            HandlerDecorator decorator,
+            @All List<HandlerDecorator> decorators,
             DeletionGuards guards,
             RunWatchers watchers,
             StreamSupervisor streams,
@@ -87,7 +88,7 @@ public class Runner {
         this.handlers = handlers;
         this.preludes = OrderedCheck.sort(preludes);
         this.gates = gates;
-        this.decorator = decorator;
+        this.decorators = decorators;
         this.guards = guards;
         this.watchers = watchers;
         this.streams = streams;
@@ -217,8 +218,17 @@ public class Runner {
                 .override()
                 .map(override -> applyOverride(override, claimedStep))
                 .or(() -> gates.check(position, context, claimedStep.attempt()))
-                .orElseGet(() -> decorator.advance(
+                .orElseGet(decorate(
                         position, context, () -> handlers.advance(claimedStep.step(), context, claimedStep.memory())));
+    }
+
+    private Supplier<Outcome> decorate(Position position, StepContext context, Supplier<Outcome> handler) {
+        Supplier<Outcome> call = handler;
+        for (HandlerDecorator decorator : decorators) {
+            Supplier<Outcome> inner = call;
+            call = () -> decorator.advance(position, context, inner);
+        }
+        return call;
     }
 
     /**

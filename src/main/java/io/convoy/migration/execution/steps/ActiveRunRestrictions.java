@@ -2,7 +2,6 @@ package io.convoy.migration.execution.steps;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Refusal;
-import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.notes.FreezeCycle;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
@@ -80,10 +79,7 @@ class ActiveRunRestrictions implements RunRestrictions {
                     cycle.filter(current -> current.phase() == FreezeCycle.Phase.FROZEN)
                             .map(current -> toNextGap(current, position))));
         }
-        boolean isLeaving = (SchemaWindows.isAtRemoval(position) && hasBegun(run, position))
-                || (SchemaWindows.isDatacenterLeaving(position, false)
-                        && !SchemaWindows.isBetweenDecommissions(position, notes.open(run.id())));
-        return isLeaving
+        return SchemaWindows.isRemoving(position, notes.open(run.id()))
                 ? restrictWithoutGap("Run " + run.id()
                         + " is removing a datacenter; Cassandra cannot write roles and rights until that is complete")
                 : Optional.empty();
@@ -102,11 +98,6 @@ class ActiveRunRestrictions implements RunRestrictions {
         return FreezeCycle.find(
                 notes.open(run.id()),
                 position.plan().steps().get(position.step()).id());
-    }
-
-    private boolean hasBegun(Run run, Position position) {
-        StepId step = position.plan().steps().get(position.step()).id();
-        return !store.listAttempts(run.id(), step, position.direction()).isEmpty();
     }
 
     @Override

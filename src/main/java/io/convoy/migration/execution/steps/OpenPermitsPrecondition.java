@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * Delays a step that needs a stable schema (see {@link SchemaWindows}) while a client job still holds a permit, which
  * is a time-limited right to change the schema. Only existing permits matter: {@link ActiveRunRestrictions} refuses new
- * ones from the moment the step's attempt is stored, which is before this check.
+ * ones by the same rules, from what was stored before this poll.
  */
 @Singleton
 class OpenPermitsPrecondition implements StepPreparation {
@@ -31,9 +31,6 @@ class OpenPermitsPrecondition implements StepPreparation {
      * Makes the step wait while a client job holds a permit to change the schema. This applies only while the run
      * streams data under a schema freeze or removes a datacenter. While streaming, this method also requests the
      * freeze, which is idempotent.
-     *
-     * <p>{@code isDatacenterLeaving} is told that the current step has begun ({@code true}), because the step's attempt
-     * is already stored.
      */
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
@@ -45,7 +42,7 @@ class OpenPermitsPrecondition implements StepPreparation {
                             || scope.findCycle().isPresent()
                     ? gaps.awaitFreeze(scope)
                     : gaps.requestFreeze(scope);
-        } else if (SchemaWindows.isDatacenterLeaving(position, true)) {
+        } else if (SchemaWindows.isRemoving(position, context.notes())) {
             wait = gaps.awaitPermits(context.cluster().name());
         }
         return wait.map(Outcome.class::cast);

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Derives from a run's current step whether its cluster's schema must not change. That is the case while data is
- * streamed to a new datacenter, and while a datacenter is being removed. Nothing is stored, so this also works for
+ * streamed to a new datacenter, and while a datacenter is being removed. The periods are not part of the plan, so this also works for
  * plans of older Convoy releases and after an operator has skipped a step.
  */
 final class SchemaWindows {
@@ -63,23 +63,25 @@ final class SchemaWindows {
                 .map(StepTrait.LeavesGaps::longestFreeze);
     }
 
+    /** Returns whether the removal of a datacenter rules out schema changes now. */
+    static boolean isRemoving(Position position, RunNotes notes) {
+        return (isAtRemoval(position) && RemovalStarts.hasStarted(position, notes))
+                || (hasDatacenterBegunToLeave(position) && !isBetweenDecommissions(position, notes));
+    }
+
     /**
-     * Returns whether a datacenter is being removed. That period lasts from the first step that removes its nodes until
-     * the next change to the replication of system_auth.
+     * Returns whether a step has removed nodes since the latest change to the replication of system_auth.
      *
      * <p>Cassandra writes roles and permissions at EACH_QUORUM, and CREATE TABLE and DROP TABLE cause such writes too.
      * They fail while system_auth names a datacenter without live nodes.
-     *
-     * @param hasBegun whether the current step has been attempted. A removal counts only from then on, because the run
-     *     may first wait days for a maintenance window.
      */
-    static boolean isDatacenterLeaving(Position position, boolean hasBegun) {
+    static boolean hasDatacenterBegunToLeave(Position position) {
         boolean isForward = position.direction() == Direction.FORWARD;
         boolean isLeaving = false;
         for (Step step : isForward ? position.completedSteps() : position.undoneSteps()) {
             isLeaving = removesNodes(step, isForward) || (isLeaving && !replicatesAuth(step));
         }
-        return isLeaving || (hasBegun && isAtRemoval(position));
+        return isLeaving;
     }
 
     static boolean isAtRemoval(Position position) {

@@ -22,7 +22,6 @@ import io.convoy.migration.execution.guard.BackgroundTask;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
-import io.convoy.migration.execution.guard.HandlerDecorator;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.runner.ClaimedStep;
@@ -174,7 +173,7 @@ public final class RunRig {
                 scripts.registry(),
                 List.of(),
                 new ClientGates(proofs),
-                HandlerDecorator.NONE,
+                List.of(),
                 new DeletionGuards(List.of()),
                 new RunWatchers(watchers, tasks),
                 (position, context, poll) -> poll.apply(context),

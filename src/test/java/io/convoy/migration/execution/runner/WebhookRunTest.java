@@ -51,6 +51,7 @@ import io.convoy.migration.webhook.delivery.FakeWebhookReceiver.Reply;
 import io.convoy.migration.webhook.subscriptions.FakeSubscriptions;
 import io.convoy.migration.webhook.subscriptions.HookSubscription;
 import io.convoy.web.api.TokensForTests;
+import io.quarkus.arc.All;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -67,6 +68,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,7 +103,8 @@ class WebhookRunTest {
     StepHandlerRegistry handlers;
 
     @Inject
-    HandlerDecorator decorator;
+    @All
+    List<HandlerDecorator> decorators;
 
     @Inject
     FakeSubscriptions subscriptions;
@@ -135,13 +138,14 @@ class WebhookRunTest {
         Path url = Files.writeString(secrets.resolve("url"), automation.url() + "/cutover?token=hunter2");
         RunPlanSource plans = ignored -> plan(cluster, new SecretReference("file:" + url));
         RunLedger ledger = new MortalLedger(plans);
+        HandlerDecorator question =
+                (position, context, handler) -> asksApplication ? askApplication(context) : handler.get();
         runner = new Runner(
                 ledger,
                 handlers,
                 List.of(),
                 new ClientGates(List.of()),
-                (position, context, handler) ->
-                        decorator.advance(position, context, asksApplication ? () -> askApplication(context) : handler),
+                Stream.concat(Stream.of(question), decorators.stream()).toList(),
                 new DeletionGuards(List.of()),
                 new RunWatchers(List.of()),
                 (position, context, poll) -> poll.apply(context),

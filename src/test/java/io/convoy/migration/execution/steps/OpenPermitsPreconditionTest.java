@@ -72,6 +72,9 @@ class OpenPermitsPreconditionTest {
         Permit permit = permits.grant(cluster.name(), Duration.ofMinutes(5), "drop staging tables", JOB);
 
         assertThat(check("shrink-system_auth")).isEmpty();
+        PlannedStep step = findStep("decommission-127.1.1.1");
+        assertThat(new RemovalStarts().advance(positionOf(step), contextOf(step), () -> Outcome.done("has left")))
+                .isInstanceOf(Outcome.Waiting.class);
         assertThat(check("decommission-127.1.1.1"))
                 .containsInstanceOf(Outcome.Waiting.class)
                 .get()

@@ -2,10 +2,14 @@ package io.convoy.migration.execution.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.TestClusters;
+import io.convoy.common.base.RunId;
 import io.convoy.migration.execution.notes.RemainingNodes;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -14,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,8 +38,7 @@ class SchemaWindowsTest {
     @Test
     void aDatacenterLeavesFromTheFirstDecommissionUntilItIsOutOfSystemAuth() {
         for (ChangePlan plan : List.of(provisioned, operated)) {
-            assertThat(listSteps(
-                            plan, Direction.FORWARD, position -> SchemaWindows.isDatacenterLeaving(position, true)))
+            assertThat(listSteps(plan, Direction.FORWARD, SchemaWindowsTest::isRemovingOnceChecksHavePassed))
                     .containsExactly(
                             "decommission-127.1.1.1",
                             "decommission-127.1.1.2",
@@ -46,7 +50,9 @@ class SchemaWindowsTest {
     @Test
     void aRunThatWaitsBeforeItsFirstDecommissionWithholdsNothing() {
         assertThat(listSteps(
-                        provisioned, Direction.FORWARD, position -> SchemaWindows.isDatacenterLeaving(position, false)))
+                        provisioned,
+                        Direction.FORWARD,
+                        position -> SchemaWindows.isRemoving(position, JsonNotes.empty())))
                 .containsExactly("decommission-127.1.1.2", "decommission-127.1.1.3", "withdraw-system_auth");
     }
 
@@ -96,18 +102,17 @@ class SchemaWindowsTest {
         assertThat(listSteps(
                         amended,
                         Direction.FORWARD,
-                        position -> SchemaWindows.isDatacenterLeaving(position, false)
+                        position -> SchemaWindows.hasDatacenterBegunToLeave(position)
                                 && SchemaWindows.isBetweenDecommissions(position, notes)))
                 .containsExactly("decommission-127.1.1.2", "verify-dc_new", "decommission-127.1.1.3");
     }
 
     @Test
     void inARollbackTheNewDatacenterLeavesUntilSystemAuthIsRestored() {
-        assertThat(listSteps(
-                        provisioned, Direction.BACK, position -> SchemaWindows.isDatacenterLeaving(position, true)))
+        assertThat(listSteps(provisioned, Direction.BACK, SchemaWindowsTest::isRemovingOnceChecksHavePassed))
                 .startsWith("settle-system_auth")
                 .endsWith("provision-dc_new", "join-dc_new");
-        assertThat(listSteps(operated, Direction.BACK, position -> SchemaWindows.isDatacenterLeaving(position, true)))
+        assertThat(listSteps(operated, Direction.BACK, SchemaWindowsTest::isRemovingOnceChecksHavePassed))
                 .startsWith("settle-system_auth")
                 .endsWith("no-dc_new", "copy-secrets", "apply-orders");
     }
@@ -126,6 +131,22 @@ class SchemaWindowsTest {
             assertThat(listSteps(provisioned, direction, SchemaWindows::mayHoldFreeze))
                     .containsExactly("freeze-schema", "rebuild-dc_new", "release-schema");
         }
+    }
+
+    private static boolean isRemovingOnceChecksHavePassed(Position position) {
+        RunNotes notes = JsonNotes.empty();
+        StepContext context = new StepContext(
+                RunId.random(),
+                position.plan().steps().get(position.step()).id(),
+                position.direction(),
+                TestClusters.withTargetDatacenter("orders"),
+                1,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                Optional.empty(),
+                notes);
+        new RemovalStarts().advance(position, context, () -> Outcome.done("done"));
+        return SchemaWindows.isRemoving(position, notes);
     }
 
     /** Returns the ids of the matching steps without their numbers, in the plan's order. */
