@@ -67,9 +67,7 @@ final class NodeClientSampler implements ClientSampler {
                     .filter(address -> !responses.failures().containsKey(address))
                     .toList();
             GossipView gossip = GossipView.readFromFirstReachable(otherAddresses, clusterConnections);
-            responses.failures().keySet().stream()
-                    .filter(address -> gossip.isKnown() && !gossip.liveNodes().contains(address))
-                    .forEach(downNodes::add);
+            responses.failures().keySet().stream().filter(gossip::isDown).forEach(downNodes::add);
         }
         return new ClientSample(now, responses.results(), responses.failures(), downNodes);
     }

@@ -99,7 +99,7 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
             throw new UnreachableException("No node answers JMX, so Convoy cannot tell which nodes are down");
         }
         return ring.peers().stream()
-                .filter(peer -> !gossip.liveNodes().contains(peer.address()))
+                .filter(peer -> gossip.isDown(peer.address()))
                 .toList();
     }
 

@@ -114,8 +114,7 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
         GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
         return ring.peersIn(step.datacenter()).stream()
                 .map(Peer::address)
-                .filter(address ->
-                        !gossip.liveNodes().isEmpty() && !gossip.liveNodes().contains(address))
+                .filter(gossip::isDown)
                 .findFirst()
                 .orElse(step.address());
     }

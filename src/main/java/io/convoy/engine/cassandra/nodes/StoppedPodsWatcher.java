@@ -74,7 +74,7 @@ final class StoppedPodsWatcher implements RunWatcher {
             return ring.peers().stream()
                     .filter(node -> datacenters.contains(node.datacenter()))
                     .map(Peer::address)
-                    .filter(address -> gossip.isKnown() && !gossip.liveNodes().contains(address))
+                    .filter(gossip::isDown)
                     .toList();
         } catch (UnreachableException | UnreachableClusterException e) {
             // The step reports a cluster that cannot be read.

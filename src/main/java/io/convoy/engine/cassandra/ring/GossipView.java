@@ -58,6 +58,11 @@ public record GossipView(Set<String> liveNodes, Map<String, String> loads) {
         return !liveNodes.isEmpty();
     }
 
+    /** Returns whether the node is known to be down. */
+    public boolean isDown(String address) {
+        return isKnown() && !liveNodes.contains(address);
+    }
+
     public ByteSize loadOf(String address) {
         return parseSize(loads.getOrDefault(address, "0 bytes"));
     }
