@@ -79,7 +79,7 @@ public enum RunCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.CLIENTS_AND_DATA,
             "Start the stopped nodes",
-            "Start the named nodes. If a machine is gone for good, record that with `convoy node lost`."),
+            "Start the named nodes. If a machine is gone for good, record that with `convoy node lost`. For a K8ssandra pod, use `nodetool removenode` instead."),
 
     NODES_UNREADABLE(
             Effect.NEED_PERSON,
