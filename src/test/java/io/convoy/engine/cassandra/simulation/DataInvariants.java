@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
  * <li>Once every quorum of an application's datacenter has an acknowledged version, every quorum has it wherever the
  * application goes.
  * <li>An acknowledged value stays on at least one replica.
- * <li>What all old replicas had when a datacenter got its replicas, all new ones have when the old ones are withdrawn.
+ * <li>What all old replicas had when a datacenter got its replicas, and still had when its copy began, all new ones have when the old
+ * ones are withdrawn.
  * </ol>
  *
  * <p>A duty ends only if the event that breaks it is itself a fault. A fault elsewhere excuses nothing: if the new side
@@ -68,11 +69,11 @@ final class DataInvariants {
             cluster.clients.listApplications().forEach(application -> checkReadable(row, application));
             checkLastCopy(row);
             for (int number = 1; number <= cluster.shape.datacenters(); number++) {
-                // A crash can take a write from an old replica long before the new datacenter gets its replicas.
-                if (haveReplicasMoved
-                        || (rows.damaged.contains(row)
-                                && ring.listReplicas(row, "new" + number).isEmpty())) {
+                if (haveReplicasMoved) {
                     checkCopy(row, "old" + number, "new" + number);
+                }
+                if (rows.damaged.contains(row)) {
+                    forgetWriteLostBeforeCopy(row, "old" + number, "new" + number);
                 }
             }
         });
@@ -204,6 +205,22 @@ final class DataInvariants {
                                     "worse-replica", replica + " lacks " + describe(row, row.acknowledged));
                         });
             }
+        }
+    }
+
+    /** A new replica that copies what a fault has left on its source is no worse than that source. */
+    private void forgetWriteLostBeforeCopy(SampleRow row, String source, String target) {
+        if (ring.listReplicas(row, target).isEmpty()) {
+            checkCopy(row, source, target);
+        } else if (!cluster.streams.datacentersWithRebuild.contains(target)) {
+            dueByNewDatacenter
+                    .getOrDefault(target, new HashMap<>())
+                    .computeIfPresent(
+                            row,
+                            (key, due) -> ring.listReplicas(row, source).stream()
+                                            .anyMatch(replica -> due.isNewerThan(row.readOn(replica)))
+                                    ? Cell.NONE
+                                    : due);
         }
     }
 

@@ -64,6 +64,7 @@ final class Streams {
     }
 
     double bytesSent;
+    final Set<String> datacentersWithRebuild = new TreeSet<>();
 
     private final ServerRing ring;
     private final SampleRows rows;
@@ -79,6 +80,7 @@ final class Streams {
     Operation<Optional<String>> rebuild(Server target, String keyspace, List<Span> spans, List<String> sources) {
         Rebuild rebuild =
                 new Rebuild(ring.createId(), target, keyspace, VirtualTime.now(), new ArrayList<>(), new Operation<>());
+        datacentersWithRebuild.add(target.datacenter);
         Map<Server, List<Span>> spansBySource = new LinkedHashMap<>();
         if (target.rebuilds.stream().anyMatch(other -> !other.call().isDone())) {
             rebuild.call().complete(Optional.of("Node is still rebuilding. Check nodetool netstats."));
