@@ -36,6 +36,9 @@ public final class Browser implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    /** On a busy machine, axe takes minutes for a page that lists the whole fleet. */
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
+
     private final ObjectMapper json = new ObjectMapper();
     private final HttpClient http = HttpClient.newHttpClient();
     private final AtomicInteger commandIds = new AtomicInteger();
@@ -123,7 +126,7 @@ public final class Browser implements AutoCloseable {
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("The DevTools command cannot be serialised", e);
         }
-        return response.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        return response.orTimeout(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     public void openPage(String url) {
