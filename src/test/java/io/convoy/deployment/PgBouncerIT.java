@@ -1,7 +1,6 @@
 package io.convoy.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.PostgresForTests;
@@ -61,16 +60,22 @@ class PgBouncerIT {
                     .untilAsserted(() -> DriverManager.getConnection(urlOf("session"), "convoy", password)
                             .close());
 
-            assertThatThrownBy(() -> startServer("transaction").close()).satisfies(failure -> assertThat(
-                            Path.of(String.valueOf(failure.getMessage()).replaceFirst(".*see its log ", "")))
-                    .content()
-                    .contains("pool_mode=session"));
+            assertThat(readLogOfStart("transaction")).contains("pool_mode=session");
             try (TestInstance server = startServer("session")) {
                 assertThat(server.client().isReady()).isTrue();
-                assertThat(server.readLog()).doesNotContain("ERROR");
+                assertThat(server.readLog()).doesNotContain("ERROR", "pool_mode");
             }
         } finally {
             pooler.destroyForcibly().onExit().join();
+        }
+    }
+
+    /** Whether the start fails depends on which session each prepared statement meets. */
+    private String readLogOfStart(String mode) throws IOException {
+        try (TestInstance server = startServer(mode)) {
+            return server.readLog();
+        } catch (RuntimeException e) {
+            return Files.readString(Path.of(String.valueOf(e.getMessage()).replaceFirst(".*see its log ", "")));
         }
     }
 
