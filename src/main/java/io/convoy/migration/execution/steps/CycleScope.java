@@ -61,7 +61,7 @@ record CycleScope(
     void save(FreezeCycle cycle) {
         if (cycle.phase() == FreezeCycle.Phase.GAP) {
             cycle.saveTo(notes, name);
-            cycle.saveTo(notes, LATEST);
+            saveAsLatest(cycle);
             return;
         }
         FreezeCycle bounded = cycle.withUntil(Collections.min(List.of(cycle.until(), now.plus(longestFreeze))));
@@ -69,9 +69,12 @@ record CycleScope(
         Instant leaseEnd = now.plus(FreezeCycle.LEASE_TIME).truncatedTo(ChronoUnit.MINUTES);
         (usesGuardrails() ? bounded : bounded.withLeaseUntil(leaseEnd)).saveTo(notes, name);
         if (cycle.phase() == FreezeCycle.Phase.FROZEN) {
-            new FreezeCycle(bounded.phase(), bounded.since(), bounded.until(), bounded.fraction())
-                    .saveTo(notes, LATEST);
+            saveAsLatest(new FreezeCycle(bounded.phase(), bounded.since(), bounded.until(), bounded.fraction()));
         }
+    }
+
+    void saveAsLatest(FreezeCycle cycle) {
+        cycle.saveTo(notes, LATEST);
     }
 
     /** Returns when the gap after the run's latest freeze or repair is due, unless it has begun or was due long ago. */

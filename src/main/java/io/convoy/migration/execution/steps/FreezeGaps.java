@@ -95,8 +95,15 @@ class FreezeGaps {
         return wait;
     }
 
+    /** Returns why the removal of nodes must wait. It has no gaps, so the jobs that it refuses get theirs from the next repair or copy. */
+    Optional<Outcome.Waiting> awaitRemoval(CycleScope scope) {
+        FreezeCycle frozen = FreezeCycle.beginFreeze(scope.now(), scope.longestFreeze(), scope.now());
+        scope.saveAsLatest(keepOutstandingGap(frozen, scope));
+        return awaitPermits(scope.cluster().name());
+    }
+
     /** Waits for the open permits, which may outlast the step's time limit. New ones must be refused already. */
-    Optional<Outcome.Waiting> awaitPermits(ClusterName cluster) {
+    private Optional<Outcome.Waiting> awaitPermits(ClusterName cluster) {
         List<Permit> openPermits = permits.listOpenAfterPendingGrants(cluster);
         if (openPermits.isEmpty()) {
             return Optional.empty();

@@ -43,7 +43,7 @@ class OpenPermitsPrecondition implements StepPreparation {
                     ? gaps.awaitFreeze(scope)
                     : gaps.requestFreeze(scope);
         } else if (SchemaWindows.isRemoving(position, context.notes())) {
-            wait = gaps.awaitPermits(context.cluster().name());
+            wait = gaps.awaitRemoval(CycleScope.of(position, context));
         }
         return wait.map(Outcome.class::cast);
     }

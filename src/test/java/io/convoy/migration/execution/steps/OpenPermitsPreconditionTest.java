@@ -213,6 +213,19 @@ class OpenPermitsPreconditionTest {
     }
 
     @Test
+    void aRepairThatFollowsARemovalCountsItsTimeForARefusedJob() {
+        guard.setActivity(cluster.name(), StreamActivity.QUIET);
+        assertThat(check("withdraw-system_auth")).isEmpty();
+        refuseTheJob();
+        now = now.plus(Duration.ofMinutes(50));
+        assertThat(check("withdraw-system_auth")).isEmpty();
+
+        assertThat(mayStream("repair-system_auth")).isFalse();
+
+        assertThat(countMinutesOfRepair(120)).isBetween(30, 70);
+    }
+
+    @Test
     void aRestingRunEndsItsLeaseWhenNoNodeRepairs() {
         PlannedStep step = findStep("repair-system_auth");
         assertThat(mayStream("repair-system_auth")).isFalse();
