@@ -62,7 +62,8 @@ class FirstProgramIT {
         run("import", FILES + "clusters.csv");
         run("rules", FILES + "rules.yaml");
         workloads.putAll(SixClusters.startClients(convoy.client()));
-        run("assess");
+        // A busy machine can make a read time out, and the manual says to repeat the assessment.
+        await().atMost(Duration.ofMinutes(10)).pollInSameThread().untilAsserted(() -> run("assess"));
         assertThat(convoy.client().get("/assessments/latest").path("ready").asInt())
                 .isEqualTo(6);
         run("program", FILES + "program.yaml");
