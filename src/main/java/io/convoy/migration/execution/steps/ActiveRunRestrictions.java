@@ -80,8 +80,11 @@ class ActiveRunRestrictions implements RunRestrictions {
                             .map(current -> toNextGap(current, position))));
         }
         return SchemaWindows.isRemoving(position, notes.open(run.id()))
-                ? restrictWithoutGap("Run " + run.id()
-                        + " is removing a datacenter; Cassandra cannot write roles and rights until that is complete")
+                ? Optional.of(new Restriction(
+                        "Run " + run.id()
+                                + " is removing a datacenter; Cassandra cannot write roles and rights until that is complete",
+                        Optional.empty(),
+                        true))
                 : Optional.empty();
     }
 

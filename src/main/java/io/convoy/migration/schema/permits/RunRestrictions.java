@@ -18,8 +18,14 @@ public interface RunRestrictions {
      * Why a run rules out schema changes.
      *
      * @param nextGap present if the run is streaming data and will pause for schema changes
+     * @param isRemoval whether nodes are leaving. That has no gaps, but the jobs that it refuses are served by the next one.
      */
-    record Restriction(String reason, Optional<NextGap> nextGap) {}
+    record Restriction(String reason, Optional<NextGap> nextGap, boolean isRemoval) {
+
+        public Restriction(String reason, Optional<NextGap> nextGap) {
+            this(reason, nextGap, false);
+        }
+    }
 
     /**
      * The next gap in a run's schema freeze.

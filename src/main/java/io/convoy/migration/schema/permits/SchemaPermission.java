@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param reason why changes are refused; empty if they are allowed
  * @param retryAfter the delay before the client should ask again; zero if changes are allowed
- * @param awaitsGap whether the cause is a copy or repair that pauses for refused jobs
+ * @param awaitsGap whether the cause is a copy or repair that pauses for refused jobs, or a removal that may precede one
  */
 public record SchemaPermission(boolean allowed, String reason, Duration retryAfter, boolean awaitsGap) {
 

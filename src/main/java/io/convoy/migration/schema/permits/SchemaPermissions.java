@@ -74,7 +74,12 @@ public class SchemaPermissions {
                 .map(gap -> SchemaPermission.refusedUntilGap(
                         reasons + ". The copy pauses for schema changes by " + DurationText.formatInstant(gap.dueAt()),
                         computeRetryDelay(gap)))
-                .orElseGet(() -> SchemaPermission.refused(reasons, config.retryAfter()));
+                .orElseGet(() -> operatorReason.isEmpty()
+                                && restriction
+                                        .filter(RunRestrictions.Restriction::isRemoval)
+                                        .isPresent()
+                        ? SchemaPermission.refusedUntilGap(reasons, config.retryAfter())
+                        : SchemaPermission.refused(reasons, config.retryAfter()));
     }
 
     /** A job is not sent away until the gap if the copy should end before it. */

@@ -3,6 +3,8 @@ package io.convoy.engine.cassandra.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
+import io.convoy.migration.schema.permits.SchemaPermission;
+import io.convoy.migration.schema.permits.SchemaPermissions;
 import io.convoy.simulation.LongMove;
 import io.convoy.simulation.OnVirtualTime;
 import io.convoy.simulation.VirtualTime;
@@ -34,6 +36,14 @@ class HeldRemovalTest {
             Instant heldAt = VirtualTime.now();
             world.job.begin(() -> true);
 
+            while (readPermission(world).allowed()) {
+                assertThat(move.convoy().state().isDriven()).isTrue();
+                move.pollAndWait(attempt -> {});
+            }
+            assertThat(readPermission(world).reason()).contains("is removing a datacenter");
+            assertThat(readPermission(world).awaitsGap())
+                    .as("a refused job is remembered")
+                    .isTrue();
             move.run();
 
             assertThat(VirtualTime.since(heldAt)).isGreaterThan(ANSWER_DELAY);
@@ -42,5 +52,11 @@ class HeldRemovalTest {
                     .as("wait for a permit after %s", world.job.refusalsOfLongestWait)
                     .isLessThan(Duration.ofHours(1));
         }
+    }
+
+    private static SchemaPermission readPermission(BusyCassandraWorld world) {
+        return world.beans
+                .get(SchemaPermissions.class)
+                .permissionFor(world.cluster().name());
     }
 }
