@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record CassandraJmxOperations(String address) {
 
     private static final String DYNAMIC_SNITCH = "org.apache.cassandra.db:type=DynamicEndpointSnitch";
+    private static final int SNITCH_ATTEMPTS = 5;
 
     /** Streams the node's ranges from a source datacenter, or from any node if the argument is null. */
     public void rebuild(@Nullable String sourceDatacenter) {
@@ -51,13 +52,27 @@ public record CassandraJmxOperations(String address) {
         }
     }
 
+    /**
+     * Cassandra opens every keyspace to replace the snitch, and fails halfway if it is dropping one. That call returns when
+     * the keyspace is gone, so another one completes the replacement.
+     */
     private static void replaceSnitch(MBeanServerConnection connection, Object className, boolean isDynamic)
             throws IOException, JMException {
         String[] signature = Stream.of(String.class, Boolean.class, Integer.class, Integer.class, Double.class)
                 .map(Class::getName)
                 .toArray(String[]::new);
         @Nullable Object[] arguments = {className, isDynamic, null, null, null};
-        connection.invoke(new ObjectName(LabCassandraProbe.STORAGE_SERVICE), "updateSnitch", arguments, signature);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                connection.invoke(
+                        new ObjectName(LabCassandraProbe.STORAGE_SERVICE), "updateSnitch", arguments, signature);
+                return;
+            } catch (RuntimeMBeanException e) {
+                if (attempt == SNITCH_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private void invokeStorageService(String operation, Class<?> type, @Nullable Object argument) {
