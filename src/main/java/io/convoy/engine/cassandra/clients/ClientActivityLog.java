@@ -65,13 +65,24 @@ record ClientActivityLog(
     /**
      * Unexpected client requests that the operator has not acknowledged yet.
      *
-     * @param since the time after which the requests arrived
+     * @param since the last sample before the requests were counted. It names the waiver, so it never moves back.
+     * @param earliest the time after which the requests arrived, which precedes {@code since} if a node was unread then.
+     *     Alerts of 0.3.0 lack it.
      * @param requests the request counts by table
      */
-    record Alert(Instant since, Map<String, Long> requests) {
+    record Alert(Instant since, Optional<Instant> earliest, Map<String, Long> requests) {
 
         Alert {
             requests = Map.copyOf(requests);
+        }
+
+        Instant arrivedAfter() {
+            return earliest.orElse(since);
+        }
+
+        Alert addRequests(Map<String, Long> more, Instant after) {
+            return new Alert(
+                    since, Optional.of(Collections.min(List.of(arrivedAfter(), after))), sumCounts(requests, more));
         }
     }
 
@@ -159,9 +170,8 @@ record ClientActivityLog(
         stillCompared.values().removeIf(lastRead -> lastRead.plus(COMPARISON_IDLE_TIMEOUT)
                 .isBefore(sample.taken()));
         Optional<Alert> openAlert = raisesAlert && !activity.isQuiet()
-                ? Optional.of(new Alert(
-                        alert.map(Alert::since).orElse(latest.taken()),
-                        sumCounts(alert.map(Alert::requests).orElse(Map.of()), activity.requests())))
+                ? Optional.of(alert.orElseGet(() -> new Alert(latest.taken(), Optional.empty(), Map.of()))
+                        .addRequests(activity.requests(), sample.findIntervalStart(latest)))
                 : alert;
         return new ClientActivityLog(
                 begun,
@@ -190,7 +200,8 @@ record ClientActivityLog(
                 openAlert -> StepObjection.waivable(
                         "client",
                         "requests@" + datacenter + "/" + openAlert.since().truncatedTo(ChronoUnit.MILLIS),
-                        "Requests reached " + datacenter + " after " + DurationText.formatInstant(openAlert.since())
+                        "Requests reached " + datacenter + " after "
+                                + DurationText.formatInstant(openAlert.arrivedAfter())
                                 + ": "
                                 + ClientMessages.formatRequestCounts(openAlert.requests()) + ". Connected at a sample: "
                                 + listApplications()

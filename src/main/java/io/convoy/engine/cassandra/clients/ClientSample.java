@@ -47,6 +47,21 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
     }
 
     /**
+     * Returns the time after which the requests arrived that this sample counts beyond the given baseline. A node that was
+     * unread then adds those since its own last reading, or since its start.
+     */
+    Instant findIntervalStart(ClientSample baseline) {
+        Stream<Instant> ownStarts = nodes.entrySet().stream()
+                .filter(node -> baseline.unread.containsKey(node.getKey()))
+                .map(node -> Optional.ofNullable(baseline.nodes.get(node.getKey()))
+                        .map(NodeSample::taken)
+                        .orElseGet(() -> Instant.ofEpochMilli(node.getValue().startMillis())));
+        return Stream.concat(Stream.of(baseline.taken), ownStarts)
+                .min(Instant::compareTo)
+                .orElseThrow();
+    }
+
+    /**
      * Returns the nodes that could not be read but may still be serving clients, because gossip does not report them as
      * down. Each node's address is mapped to the reason why the read failed.
      */

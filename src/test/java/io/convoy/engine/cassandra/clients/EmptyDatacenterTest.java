@@ -6,11 +6,16 @@ import static io.convoy.engine.cassandra.clients.FakeClients.NEW_DATACENTER;
 import static io.convoy.engine.cassandra.clients.FakeClients.objectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.migration.execution.guard.RunWatchers;
+import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.plan.model.CassandraStep.CheckEmptyDatacenter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -138,6 +143,24 @@ class EmptyDatacenterTest {
         assertThat(measuredRows()).contains(List.of("shop.orders", "", "2 requests"));
         assertThat(cluster.notes.listMeasurements().get(0).unobserved())
                 .anyMatch(line -> line.startsWith("n1 could not be read"));
+    }
+
+    @Test
+    void requestsOfAnUnreadNodeAreDatedFromItsLastReadingButRepeatNoWaivedName() {
+        check(0);
+        Instant lastReading = cluster.contextAfter(0).now();
+        cluster.newNode.failure = Optional.of("no answer");
+        watch("rebuild-dc_new", 600);
+        cluster.newNode.countWrite();
+        StepObjection earlier = StepObjection.waivable("client", "requests@dc_new/" + lastReading, "On another node.");
+        Waiver.save(cluster.notes, new Waiver(earlier, "test", "ann", lastReading));
+        cluster.newNode.failure = Optional.empty();
+
+        assertThat(StepObjections.listIn(watch("rebuild-dc_new", 600)))
+                .singleElement()
+                .asString()
+                .contains("Requests reached dc_new after " + DurationText.formatInstant(lastReading));
+        assertThat(objectionNames(watch("rebuild-dc_new", 15))).hasSize(1);
     }
 
     @Test

@@ -32,7 +32,7 @@ final class CassandraOperator {
     private static final Pattern UNREAD_NODES =
             Pattern.compile("continues when (.+) can be read.*If the run has deleted them");
     private static final Pattern RANGE_OBJECTION = Pattern.compile("table:[\\w.]+@-?\\d+:-?\\d+");
-    private static final Pattern REQUESTS = Pattern.compile("client:requests@(\\w+)/(\\S+Z)");
+    private static final Pattern REQUESTS = Pattern.compile("Requests reached (\\w+) after (\\S+) (\\S+Z)");
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
     private static final Duration TIME_FOR_REMOVAL = Duration.ofHours(1);
 
@@ -194,7 +194,8 @@ final class CassandraOperator {
     private boolean waiveClients(String message) {
         REQUESTS.matcher(message)
                 .results()
-                .forEach(claim -> requireRealRequests(claim.group(1), Instant.parse(claim.group(2))));
+                .forEach(claim ->
+                        requireRealRequests(claim.group(1), Instant.parse(claim.group(2) + "T" + claim.group(3))));
         return waive(CLIENT_OBJECTION, message);
     }
 
