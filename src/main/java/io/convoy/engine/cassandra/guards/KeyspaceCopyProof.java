@@ -76,7 +76,7 @@ final class KeyspaceCopyProof implements ClientGateProof {
         List<StepObjection> missing = new ArrayList<>();
         List<String> unproven = new ArrayList<>();
         new TreeMap<>(layout.keyspaces()).forEach((keyspace, replication) -> {
-            if (isExempt(keyspace, replication, cutover, position, context)) {
+            if (isExempt(keyspace, replication, cutover, context)) {
                 return;
             }
             Optional<String> problem = findProblem(keyspace, replication, unfilled.contains(keyspace), cutover);
@@ -110,17 +110,13 @@ final class KeyspaceCopyProof implements ClientGateProof {
         return Optional.empty();
     }
 
-    /** Returns whether clients do not need the keyspace, according to its owner, the plan or an operator. */
+    /** Returns whether clients do not need the keyspace, according to its owner or an operator. */
     private static boolean isExempt(
-            String keyspace, Replication replication, ClientCutover cutover, Position position, StepContext context) {
+            String keyspace, Replication replication, ClientCutover cutover, StepContext context) {
         boolean isPlanned = cutover.comparison().keyspaces().contains(keyspace);
-
         return replication.strategy().equals(Replication.LOCAL)
                 || (ClientCutover.isManaged(keyspace, context) && !isPlanned)
                 || (cutover.isRollback() && !replication.isPerDatacenter())
-                || (isPlanned
-                        && !cutover.isRollback()
-                        && PlanQueries.maxReplicationFactor(position.plan(), keyspace, cutover.destination()) == 0)
                 || StepObjections.isWaived(context, "keyspace:" + keyspace);
     }
 
