@@ -92,11 +92,12 @@ public final class RunSignals {
     }
 
     /**
-     * No cluster shows a stopped client, and the run or its rollback may have reached a downtime after the backup. A run that
+     * No cluster shows a stopped client, and the run or its rollback may have stopped some after the backup. A run that
      * continues from a later step never asks to start them, so the doubt lasts until it ends.
      */
     private Optional<TriageAnswer> answerIfStopIsForgotten() {
-        return !outline().downtimes().isEmpty() && RestoredRecord.existsIn(facts.notes())
+        boolean stopsClients = !outline().downtimes().isEmpty() || outline().has(StepTrait.Flag.MOVES_APPLICATIONS);
+        return stopsClients && RestoredRecord.existsIn(facts.notes())
                 ? Optional.of(
                         UNKNOWN.because("The run was restored from a backup, and may have stopped them after it."))
                 : Optional.empty();
