@@ -103,7 +103,7 @@ class ExistingClusterMovesIT {
         owners.answer("lines", "STOP", FROM, connect::stop);
         owners.answer("lines", "START", TO, () -> connect.start(NEW));
         connect.passLine("after");
-        owners.awaitDetail("lines", "Seen in " + TO + ": commits of group connect-writer");
+        owners.awaitDetail("lines", "Group connect-writer continues in 1 partition at exactly its next record");
         assertThat(connect.readOutput()).containsExactly("before", "after");
     }
 
