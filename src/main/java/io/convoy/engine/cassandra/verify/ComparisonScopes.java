@@ -14,6 +14,9 @@ import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.StepContext;
@@ -116,7 +119,17 @@ record ComparisonScopes(
                 covered,
                 isPassShort(unproven) && (!covered.isEmpty() || mayLackFailedWrites()),
                 ReplicaRepair.plan(step, unrepaired, nodesToRepair, undersized, unproven, snapshot),
-                isCopyFinished ? writes.selectKeyspacesLeftBy(nodesToRepair) : Set.of());
+                isCopyFinished ? writes.selectKeyspacesLeftBy(nodesToRepair, followsStandardRebuild()) : Set.of());
+    }
+
+    private boolean followsStandardRebuild() {
+        return step.purpose() == VerifyDatacenter.Purpose.AFTER_COPY
+                && context.cluster()
+                        .target()
+                        .flatMap(MigrationTarget::access)
+                        .flatMap(Access::kubernetes)
+                        .filter(KubernetesAccess::standardRebuild)
+                        .isPresent();
     }
 
     private Set<String> selectNodesToRepair(MinorityWrites writes, UnprovenRanges unproven) {

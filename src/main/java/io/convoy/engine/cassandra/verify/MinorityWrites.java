@@ -49,14 +49,18 @@ record MinorityWrites(OpenLosses covered, List<Keyspace> keyspaces, UnprovenRang
         return nodes;
     }
 
-    /** Returns the keyspaces that can have such ranges outside those of the repaired nodes. A clean restart keeps its hints. */
-    Set<String> selectKeyspacesLeftBy(Set<String> repairedNodes) {
+    /**
+     * Returns the keyspaces that can have such ranges outside those of the repaired nodes. A clean restart keeps its hints.
+     *
+     * @param isCopyFromOneReplica whether the copy read one replica of each range, and so made up for no earlier loss
+     */
+    Set<String> selectKeyspacesLeftBy(Set<String> repairedNodes, boolean isCopyFromOneReplica) {
         boolean isAllRepaired =
                 repairedNodes.containsAll(listMembers(covered.flow().origin()))
                         || repairedNodes.containsAll(listMembers(covered.flow().destination()));
         boolean hasLoss = covered.losses().stream()
                 .anyMatch(loss -> loss.canLoseWriteOnSeveralReplicas() && loss.cause() != PossibleLoss.Cause.RESTART);
-        return hasLoss && !isAllRepaired
+        return (hasLoss || isCopyFromOneReplica) && !isAllRepaired
                 ? keyspaces.stream().map(Keyspace::name).collect(Collectors.toSet())
                 : Set.of();
     }

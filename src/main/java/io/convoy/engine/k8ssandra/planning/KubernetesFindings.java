@@ -304,7 +304,8 @@ final class KubernetesFindings {
             addWarning(
                     "rebuild",
                     "A standard rebuild reads each range from one replica, and can miss rows that only a quorum has."
-                            + " The comparison then stops the run. The new nodes get -Dcassandra.reset_bootstrap_progress=false,"
+                            + " The comparison repairs the ranges that differ, which can bring deleted rows back."
+                            + " The new nodes get -Dcassandra.reset_bootstrap_progress=false,"
                             + " so that a failed rebuild can go on; remove it after the move.",
                     "Repair the cluster before, or remove 'rebuild: standard' from target.access.kubernetes.");
         }
