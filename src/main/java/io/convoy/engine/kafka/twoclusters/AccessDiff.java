@@ -146,6 +146,13 @@ public final class AccessDiff {
         return onlyInDestination.containsKey(name);
     }
 
+    /** Returns whether the objection concerns a rule that was listed for the owner, and that the source has since revoked. */
+    boolean isRevokedExport(String objection) {
+        String name = objection.replaceFirst(ExportedAcls.REVOKED_SUFFIX + "$", "");
+        return !sourceEntries.containsKey(name)
+                && exported.filter(rules -> rules.names().contains(name)).isPresent();
+    }
+
     /** Returns the rules that the destination must have. */
     AccessRules required() {
         return source;

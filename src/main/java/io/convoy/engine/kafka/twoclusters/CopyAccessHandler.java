@@ -56,10 +56,12 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
         if (changes.isPresent()) {
             return Outcome.waiting(changes.get(), POLL_INTERVAL);
         }
-        // After a restore, a surplus may be the run's own copy of a revoked entry. The next gate asks for it by name.
+        // This step's question does not cover revoked entries, so the next gate asks for them by name.
+        // After a restore, any surplus may be the run's own copy of one.
         boolean isRestored = RestoredRecord.existsIn(context.notes());
         List<StepObjection> differences = diff.listObjections().stream()
                 .filter(objection -> !(isRestored && diff.isOnlyInDestination(objection.name())))
+                .filter(objection -> !diff.isRevokedExport(objection.name()))
                 .toList();
         List<String> manualActions = listManualActions(step, differences, diff.required());
         int withheldCount = WithheldGrants.load(context.notes()).grants().size();

@@ -24,6 +24,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
  * @param names all that were ever listed, so that a revocation in the source is noticed
  */
 record ExportedAcls(TwoClusterStep.CopyAccess.Export kind, Set<String> names) {
+    static final String REVOKED_SUFFIX = "/revoked";
+
     private static final NoteKey<ExportedAcls> KEY = new NoteKey<>("kafka/exported-acls", ExportedAcls.class);
 
     static void begin(TwoClusterStep.CopyAccess.Export kind, RunNotes notes) {
@@ -55,7 +57,7 @@ record ExportedAcls(TwoClusterStep.CopyAccess.Export kind, Set<String> names) {
                 .map(
                         name -> new StepObjection(
                                 StepObjection.Kind.WAIVABLE,
-                                name + "/revoked",
+                                name + REVOKED_SUFFIX,
                                 "The source does not have it any more. Remove it from the destination's policies, then waive this"));
     }
 
