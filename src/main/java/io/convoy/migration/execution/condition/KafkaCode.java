@@ -142,7 +142,7 @@ public enum KafkaCode implements ConditionCode {
 
     RECORDS_WOULD_BE_LOST(
             Effect.NEED_PERSON,
-            Concern.DATA,
+            Concern.CLIENTS_AND_DATA,
             "Save the remaining records",
             "Keep the brokers running. Stop the named topics' producers there, and copy or consume the records."),
 
