@@ -30,11 +30,16 @@ public record DestinationReader(MigrationNodes nodes, TopicAndGroupAdmin destina
 
     public TwoClusterMigration.DestinationState readState(List<TopicDefinition> sourceTopics) {
         LiveBrokers brokers = destination.readLiveBrokers();
-        return new TwoClusterMigration.DestinationState(brokers, findEmptyTopics(sourceTopics), findExport(brokers));
+        return new TwoClusterMigration.DestinationState(
+                brokers, findEmptyTopics(sourceTopics, false), findExport(brokers));
     }
 
-    /** Returns the ids of the topics that were never written or read, and have their originals' partitions and enough replicas. */
-    Map<String, String> findEmptyTopics(List<TopicDefinition> sourceTopics) {
+    /**
+     * Returns the ids of the topics that were never written or read, and have their originals' partitions and enough replicas.
+     *
+     * @param mayGrow whether fewer partitions will do, because a plan has adopted the topic before its original grew
+     */
+    Map<String, String> findEmptyTopics(List<TopicDefinition> sourceTopics, boolean mayGrow) {
         TenantTopics topics = TenantTopics.of(nodes.cluster(), destination);
         TenantAdmin admin = topics.destination();
         Set<String> listed = admin.listTopicNames();
@@ -52,13 +57,14 @@ public record DestinationReader(MigrationNodes nodes, TopicAndGroupAdmin destina
         }
         destination.listVisibleGroups().forEach(group -> candidates.keySet().removeAll(group.topics()));
         return admin.describeTopics(candidates.keySet()).values().stream()
-                .filter(found ->
-                        fits(found, Objects.requireNonNull(candidates.get(found.name()))) && admin.isUnused(found))
+                .filter(found -> fits(found, Objects.requireNonNull(candidates.get(found.name())), mayGrow)
+                        && admin.isUnused(found))
                 .collect(Collectors.toMap(TopicDescription::name, found -> String.valueOf(found.topicId())));
     }
 
-    private static boolean fits(TopicDescription found, TopicDefinition desired) {
-        return found.partitions().size() == desired.partitions()
+    private static boolean fits(TopicDescription found, TopicDefinition desired, boolean mayGrow) {
+        int missing = desired.partitions() - found.partitions().size();
+        return (missing == 0 || (mayGrow && missing > 0))
                 && found.partitions().get(0).replicas().size() >= desired.replicationFactor();
     }
 

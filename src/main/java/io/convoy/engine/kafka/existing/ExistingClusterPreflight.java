@@ -141,7 +141,7 @@ public final class ExistingClusterPreflight {
             return Set.of();
         }
         Map<String, String> empty =
-                new TreeMap<>(new DestinationReader(nodes, destination).findEmptyTopics(sourceTopics));
+                new TreeMap<>(new DestinationReader(nodes, destination).findEmptyTopics(sourceTopics, true));
         empty.entrySet().retainAll(adopted.entrySet());
         Map<String, Map<String, String>> settings = destination.readTopicSettings(empty.keySet());
         List<String> changes = new ArrayList<>();
