@@ -30,6 +30,11 @@ final class RetentionSettings {
                 : TIERING.matcher(key).matches();
     }
 
+    /** Returns whether the change raises a limit, as at the end of a purge. */
+    static boolean keepsRecordsLonger(String key, String from, String to) {
+        return LIMITS.matcher(key).matches() && !mayDeleteRecords(key, from, to);
+    }
+
     private static double parseLimit(String value) {
         double limit = Double.parseDouble(value);
         return limit < 0 ? Long.MAX_VALUE : limit;

@@ -52,7 +52,7 @@ final class SettingAlignment {
     enum Extent {
         /** All of them, in a {@code MakeTopics} step. */
         STEP,
-        /** Those that MirrorMaker would synchronise, and none without it. */
+        /** Those that MirrorMaker would synchronise. Without it, only a longer retention. */
         BETWEEN_STEPS
     }
 
@@ -132,7 +132,8 @@ final class SettingAlignment {
             boolean isNew = !known.contains(topic.name());
             Map<String, String> changes = new TreeMap<>(all.toConfigure().getOrDefault(topic.name(), Map.of()));
             changes.entrySet()
-                    .removeIf(change -> !isNew && !isMarker(topic, change) && !follows(topic, change.getKey()));
+                    .removeIf(change ->
+                            !isNew && !isMarker(topic, change) && !follows(topic, change.getKey(), change.getValue()));
             Optional<StepObjection> objection = withholdDeletions(topic, isNew, changes);
             objection.ifPresent(objections::add);
             if (!changes.isEmpty()) {
@@ -174,14 +175,16 @@ final class SettingAlignment {
                 .collect(Collectors.toSet());
     }
 
-    private boolean follows(TopicDefinition topic, String key) {
+    private boolean follows(TopicDefinition topic, String key, String value) {
         if (isReleased.test(topic)) {
             return extent == Extent.STEP
                     && step.prefix().isEmpty()
                     && valueOf(topic, key)
                             .equals(MirrorSettings.timestampPreservingSettings().get(key));
         }
-        return extent == Extent.STEP || (step.forCopies().isPresent() && MirrorSettings.isSynchronised(key));
+        return extent == Extent.STEP
+                || (step.forCopies().isPresent() && MirrorSettings.isSynchronised(key))
+                || RetentionSettings.keepsRecordsLonger(key, valueOf(topic, key), value);
     }
 
     private boolean isMarker(TopicDefinition topic, Map.Entry<String, String> change) {
