@@ -118,7 +118,17 @@ record Reconciliation(
                     case COUNTERS -> "whose counters differ";
                     case TOMBSTONES -> "with too many tombstones for a read";
                 };
+        // Only this part changes between the commands, so it also keeps the step from looking stalled.
+        String work =
+                switch (stage) {
+                    case PREVIEW_SOURCE -> "checking the old replicas";
+                    case PREVIEW_TARGET -> "checking the new replicas";
+                    case REPAIR_BOTH -> "across the datacenters";
+                    case REPAIR_SOURCE -> "among the old replicas";
+                    case REPAIR_TARGET -> "among the new replicas";
+                    case PREVIEW_BOTH, ENDED -> "checking the result";
+                };
         return "repairing " + Plurals.format(tokens.size(), "partition") + " of " + keyspace + "." + table + ", "
-                + reason;
+                + reason + " (" + work + ")";
     }
 }
