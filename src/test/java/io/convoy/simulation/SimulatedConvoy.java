@@ -7,7 +7,9 @@ import io.convoy.common.base.RunId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.lease.LeaseKind;
 import io.convoy.migration.execution.lease.LeaseReconciler;
+import io.convoy.migration.execution.notes.FreezeCycle;
 import io.convoy.migration.execution.notes.RestoredRecord;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -216,10 +218,7 @@ public final class SimulatedConvoy {
                 // idle.
                 tables.writeState(tables.current(), state(), tables.current().changedAt());
             }
-            if (!isBeingPolled
-                    && state().isDriven()
-                    && RestoredRecord.awaitsComparison(get(NoteStore.class).open(id()))) {
-                // The server observes a withheld run every minute, and so finds the leases that its backup lacks.
+            if (!isBeingPolled && needsObservation()) {
                 get(Runner.class).observe(id());
             }
             Object reporter = get(beans.findType("ForgottenLeaseReporter"));
@@ -232,6 +231,15 @@ public final class SimulatedConvoy {
                 }
             }
         });
+    }
+
+    /** The server observes a resting run every minute. That finds the leases that a backup lacks, and renews that of a repair. */
+    private boolean needsObservation() {
+        RunNotes notes = get(NoteStore.class).open(id());
+        return (state().isDriven() && RestoredRecord.awaitsComparison(notes))
+                || FreezeCycle.find(notes, FreezeCycle.REPAIRS)
+                        .filter(cycle -> cycle.isLeasedAt(VirtualTime.now()))
+                        .isPresent();
     }
 
     private void checkFreezeLeftovers() {

@@ -94,12 +94,15 @@ final class CycleGate implements StreamGate {
         return next.isPresent();
     }
 
-    /** Ends the lease if its repairs have ended. Without their owner's report the nodes decide, until the gap is due. */
+    /**
+     * Ends the lease if its repairs have ended. Without their owner's report the nodes decide. They also show other tools'
+     * repairs, so they can delay the gap by one longest freeze at most.
+     */
     void settleLease() {
         scope.findCycle().filter(cycle -> cycle.isLeasedAt(scope.now())).ifPresent(cycle -> {
             if (isReported || gaps.readActivity(scope).isQuiet()) {
                 cycle.withLeaseUntil(scope.now()).saveTo(scope.notes(), scope.name());
-            } else if (scope.now().isBefore(cycle.until())) {
+            } else if (scope.now().isBefore(cycle.until().plus(scope.longestFreeze()))) {
                 scope.save(cycle);
             }
         });
