@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.StorageService;
+import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaAgreement;
@@ -49,7 +50,8 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
         Map<String, Integer> nodesPerRack = ring.peersIn(step.datacenter()).stream()
                 .collect(Collectors.groupingBy(Peer::rack, TreeMap::new, Collectors.summingInt(peer -> 1)));
         Optional<String> misplacement = findWrongDatacenter(step, clusterConnections.directory(), ring)
-                .or(() -> findWrongRack(step, nodesPerRack));
+                .or(() -> findWrongRack(step, nodesPerRack)
+                        .map(problem -> problem + describeDownNodes(step, clusterConnections, ring)));
         if (misplacement.isPresent()) {
             return new Outcome.Blocked(CassandraCode.NODE_MISPLACED, misplacement.get(), BLOCKED_POLL_INTERVAL);
         }
@@ -118,6 +120,17 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
                         + rack.getKey() + ", but the plan has " + step.nodesPerRack()
                         + ": a node's rack cannot be changed after it has joined. Decommission it, delete its data and"
                         + " let it join again in the planned rack");
+    }
+
+    /** A node that a forgotten rollback has deleted is still in the ring, and cannot be decommissioned. */
+    private static String describeDownNodes(JoinDatacenter step, ClusterConnections clusterConnections, Ring ring) {
+        GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
+        return ring.peersIn(step.datacenter()).stream()
+                .filter(peer -> gossip.isDown(peer.address()))
+                .map(peer ->
+                        ". " + peer.address() + " is down: if it is left from an earlier attempt and gone for good, run"
+                                + " 'nodetool removenode " + peer.hostId() + "'")
+                .collect(Collectors.joining());
     }
 
     /**

@@ -57,6 +57,7 @@ final class CassandraOperator {
                 || truncateAgain(message)
                 || waiveClients(message)
                 || waiveDeletedNodes(message)
+                || removeDeletedNodes(message)
                 || enableBinary(message)
                 || waiveRanges(message);
     }
@@ -71,6 +72,19 @@ final class CassandraOperator {
                 .map(server -> server.address)
                 .toList();
         return deleted.containsAll(List.of(unread.group(1).split(", | and "))) && waive(RESTORE_OBJECTION, message);
+    }
+
+    private boolean removeDeletedNodes(String message) {
+        List<Server> named = ring.members.stream()
+                .filter(server -> server.isVolumeDeleted
+                        && message.contains(
+                                "earlier attempt and gone for good, run 'nodetool removenode " + server.hostId))
+                .toList();
+        named.forEach(server -> {
+            record("removes " + server + " from the ring");
+            cluster.membership.remove(server);
+        });
+        return !named.isEmpty();
     }
 
     private boolean enableBinary(String message) {
