@@ -9,6 +9,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.provision.ProvisionerSelector;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
@@ -17,9 +18,11 @@ import java.util.Optional;
 final class ApplicationProgressCheck implements StepPrecondition {
 
     private final ProgressWatcher progress;
+    private final ClusterTeardownCheck teardown;
 
-    ApplicationProgressCheck(ProgressWatcher progress) {
+    ApplicationProgressCheck(ProgressWatcher progress, ProvisionerSelector provisioners) {
         this.progress = progress;
+        this.teardown = new ClusterTeardownCheck(provisioners);
     }
 
     @Override
@@ -45,10 +48,10 @@ final class ApplicationProgressCheck implements StepPrecondition {
                         .isEmpty();
     }
 
-    private static boolean beginsDeletion(Step step, Position position, StepContext context) {
+    private boolean beginsDeletion(Step step, Position position, StepContext context) {
         return TwoClusterRun.of(position.plan())
-                .filter(run -> TwoClusterRun.givesUp(step, run.source())
-                        && !ClusterTeardownCheck.hasProof(run.source(), context.notes()))
+                .filter(run ->
+                        TwoClusterRun.givesUp(step, run.source()) && !teardown.hasBegun(step, run.source(), context))
                 .isPresent();
     }
 }

@@ -7,6 +7,7 @@ import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
+import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
@@ -62,12 +63,8 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
      */
     Optional<Outcome> check(
             RetireNodes step, boolean mayHoldData, StepContext context, Supplier<Optional<Outcome>> proof) {
-        Map<String, ProvisionState> states = new TreeMap<>();
-        Provisioner provisioner = provisioners.provisionerFor(context.cluster());
-        step.nodes()
-                .forEach(node ->
-                        states.put(node.name(), provisioner.readState(NodeOrder.of(context.cluster(), step, node))));
-        if (states.values().stream().allMatch(ProvisionState.Absent.class::isInstance)) {
+        Map<String, ProvisionState> states = readStates(step, context);
+        if (areAllAbsent(states)) {
             return Optional.empty();
         }
         List<String> runningNodeNames = states.entrySet().stream()
@@ -113,6 +110,27 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
                 ? Optional.empty()
                 : Optional.of(Outcome.waiting(
                         "The proof for " + step.datacenter() + " holds and is being stored", IMMEDIATE_RECHECK));
+    }
+
+    /** Returns whether the step may have stopped the datacenter's brokers. A restored run can have forgotten that it deleted them. */
+    boolean hasBegun(Step step, String datacenter, StepContext context) {
+        return hasProof(datacenter, context.notes())
+                || (RestoredRecord.existsIn(context.notes())
+                        && step instanceof RetireNodes retire
+                        && areAllAbsent(readStates(retire, context)));
+    }
+
+    private Map<String, ProvisionState> readStates(RetireNodes step, StepContext context) {
+        Map<String, ProvisionState> states = new TreeMap<>();
+        Provisioner provisioner = provisioners.provisionerFor(context.cluster());
+        step.nodes()
+                .forEach(node ->
+                        states.put(node.name(), provisioner.readState(NodeOrder.of(context.cluster(), step, node))));
+        return states;
+    }
+
+    private static boolean areAllAbsent(Map<String, ProvisionState> states) {
+        return states.values().stream().allMatch(ProvisionState.Absent.class::isInstance);
     }
 
     /** A node with this run's mark was stopped by the step, even if a crash has lost the record of that. */

@@ -14,6 +14,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.provision.ProvisionerSelector;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,9 +29,11 @@ final class ExpiringOffsetsCheck implements StepPrecondition {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
     private final KafkaConnections connections;
+    private final ClusterTeardownCheck teardown;
 
-    ExpiringOffsetsCheck(KafkaConnections connections) {
+    ExpiringOffsetsCheck(KafkaConnections connections, ProvisionerSelector provisioners) {
         this.connections = connections;
+        this.teardown = new ClusterTeardownCheck(provisioners);
     }
 
     @Override
@@ -38,10 +41,10 @@ final class ExpiringOffsetsCheck implements StepPrecondition {
         return position.findCurrentStep()
                 .filter(step -> step instanceof GeneralStep.RetireNodes || step instanceof TwoClusterStep.LeaveSource)
                 .flatMap(step -> TwoClusterRun.of(position.plan())
-                        .filter(run -> run.isMirrored() && TwoClusterRun.givesUp(step, run.source())))
-                // A new cluster inherits the setting. After the proof, the source may have stopped.
-                .filter(run -> ExistingTarget.isAt(context.cluster(), run.destination())
-                        && !ClusterTeardownCheck.hasProof(run.source(), context.notes()))
+                        .filter(run -> run.isMirrored() && TwoClusterRun.givesUp(step, run.source()))
+                        // A new cluster inherits the setting. After the proof, the source may have stopped.
+                        .filter(run -> ExistingTarget.isAt(context.cluster(), run.destination())
+                                && !teardown.hasBegun(step, run.source(), context)))
                 .flatMap(run -> checkGroups(run, context));
     }
 
