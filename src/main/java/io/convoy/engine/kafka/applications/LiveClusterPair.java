@@ -19,6 +19,7 @@ import io.convoy.engine.kafka.offsets.GroupMove;
 import io.convoy.engine.kafka.offsets.GroupOffsetMover;
 import io.convoy.engine.kafka.offsets.MirrorRoute;
 import io.convoy.engine.kafka.services.ServiceCluster;
+import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.engine.kafka.twoclusters.WriteGrantReleaser;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -132,7 +133,11 @@ final class LiveClusterPair implements ClusterPair {
                 return moves;
             }
             return isReturning
-                    ? mover.moveToSource(route, groups, context)
+                    ? mover.moveToSource(
+                            route,
+                            groups,
+                            MirrorHistory.listBrokenCopies(new LiveTopicLogs(admin(route.source())), context.notes()),
+                            context)
                     : mover.moveToDestination(route, groups, context);
         } catch (UnreachableKafkaException e) {
             // A failed read of one application's partitions must not fail the poll of the others.

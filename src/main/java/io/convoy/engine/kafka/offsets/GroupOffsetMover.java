@@ -19,12 +19,18 @@ public final class GroupOffsetMover {
     }
 
     public Map<String, GroupMove> moveToDestination(MirrorRoute route, Set<String> groups, StepContext context) {
-        return new GroupTransfer(connections, route, true, context).move(groups);
+        return GroupTransfer.toDestination(connections, route, context).move(groups);
     }
 
-    /** Moves groups back. The caller must know that what they wrote in the destination is not about to be discarded. */
-    public Map<String, GroupMove> moveToSource(MirrorRoute route, Set<String> groups, StepContext context) {
-        return new GroupTransfer(connections, route, false, context).move(groups);
+    /**
+     * Moves groups back. The caller must know that what they wrote in the destination is not about to be discarded.
+     *
+     * @param brokenCopies the topics whose copies may lack records that the source has. In these, a group keeps its offsets in the
+     *     source, or starts at the oldest record.
+     */
+    public Map<String, GroupMove> moveToSource(
+            MirrorRoute route, Set<String> groups, Set<String> brokenCopies, StepContext context) {
+        return GroupTransfer.toSource(connections, route, brokenCopies, context).move(groups);
     }
 
     /**
@@ -33,11 +39,11 @@ public final class GroupOffsetMover {
      * {@code auto.offset.reset} could skip its records. Only changed and refused groups have a result.
      */
     public Map<String, GroupMove> fillSourceOffsets(MirrorRoute route, Set<String> groups, StepContext context) {
-        return new GroupTransfer(connections, route, false, context).fillSourceOffsets(groups);
+        return GroupTransfer.toSource(connections, route, Set.of(), context).fillSourceOffsets(groups);
     }
 
     /** Translates the present offsets of groups that may still be running, and commits nothing. */
     public Map<String, GroupMove> rehearse(MirrorRoute route, Set<String> groups, StepContext context) {
-        return new GroupTransfer(connections, route, true, context).rehearse(groups);
+        return GroupTransfer.toDestination(connections, route, context).rehearse(groups);
     }
 }

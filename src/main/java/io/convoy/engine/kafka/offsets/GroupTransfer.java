@@ -32,6 +32,7 @@ final class GroupTransfer {
 
     private final MirrorRoute route;
     private final boolean isForward;
+    private final Set<String> brokenCopies;
     private final StepContext context;
     private final TopicAndGroupAdmin source;
     private final TopicAndGroupAdmin destination;
@@ -41,9 +42,24 @@ final class GroupTransfer {
     private final String toName;
     private final Map<String, GroupMove> moves = new TreeMap<>();
 
-    GroupTransfer(KafkaConnections connections, MirrorRoute route, boolean isForward, StepContext context) {
+    static GroupTransfer toDestination(KafkaConnections connections, MirrorRoute route, StepContext context) {
+        return new GroupTransfer(connections, route, true, Set.of(), context);
+    }
+
+    static GroupTransfer toSource(
+            KafkaConnections connections, MirrorRoute route, Set<String> brokenCopies, StepContext context) {
+        return new GroupTransfer(connections, route, false, brokenCopies, context);
+    }
+
+    private GroupTransfer(
+            KafkaConnections connections,
+            MirrorRoute route,
+            boolean isForward,
+            Set<String> brokenCopies,
+            StepContext context) {
         this.route = route;
         this.isForward = isForward;
+        this.brokenCopies = brokenCopies;
         this.context = context;
         this.source = connections.getTopicAdminForSide(context, route.source());
         this.destination = connections.getTopicAdminForSide(context, route.destination());
@@ -173,7 +189,8 @@ final class GroupTransfer {
                 && note.get().forward()
                 && !isForward
                 && !MovedGroup.hasCommittedSince(note.get().given(), leaving)
-                && !joining.offsets().isEmpty()) {
+                && !joining.offsets().isEmpty()
+                && !readsBrokenCopy(leaving)) {
             MovedGroup returned = note.get().reverse("has read nothing in " + fromName + " and keeps its offsets");
             returned.saveTo(context.notes(), name);
             return Optional.of(confirm(returned, leaving));
@@ -195,6 +212,13 @@ final class GroupTransfer {
                 : Optional.empty();
     }
 
+    /** Kafka deletes a topic's offsets with the topic, so even a group that has read nothing may need new ones. */
+    private boolean readsBrokenCopy(Group leaving) {
+        return leaving.offsets().keySet().stream()
+                .flatMap(copy -> route.findOriginal(copy.topic()).stream())
+                .anyMatch(brokenCopies::contains);
+    }
+
     /** Releases a group whose offsets are committed, provided that it has stayed stopped. */
     private GroupMove confirm(MovedGroup note, Group leaving) {
         if (leaving.isActive() || MovedGroup.hasCommittedSince(note.left(), leaving)) {
@@ -210,15 +234,18 @@ final class GroupTransfer {
         return GroupMove.pending("still reads in " + fromName);
     }
 
-    /** Offsets that Convoy did not set in the destination may be MirrorMaker's estimates, and never rewind the source. */
+    /** Only a translation rewinds the source, and not if Convoy did not set the offsets: they may be MirrorMaker's estimates. */
     private Map<PartitionId, OffsetAndMetadata> selectOffsets(
             String name, GroupTranslation translation, Group joining) {
         Map<PartitionId, OffsetAndMetadata> offsets = new HashMap<>(translation.offsets());
-        if (!isForward && MovedGroup.find(context.notes(), name).isEmpty()) {
-            joining.offsets()
-                    .forEach((partition, present) -> offsets.computeIfPresent(
-                            partition, (key, offset) -> offset.offset() > present.offset() ? offset : present));
-        }
+        boolean mayBeEstimates =
+                !isForward && MovedGroup.find(context.notes(), name).isEmpty();
+        joining.offsets().forEach((partition, present) -> {
+            if (mayBeEstimates || translation.restarts(partition)) {
+                offsets.computeIfPresent(
+                        partition, (key, offset) -> offset.offset() > present.offset() ? offset : present);
+            }
+        });
         if (isWaived(name) && MovedGroup.find(context.notes(), name).isEmpty()) {
             // The operator may have set these by hand.
             offsets.keySet().removeAll(joining.offsets().keySet());
@@ -253,7 +280,10 @@ final class GroupTransfer {
         groups.forEach((name, group) -> translations.put(
                 name,
                 new GroupTranslation(
-                        toOffsets.apply(name, group), requireNonNull(topicsByGroup.get(name)), partitions)));
+                        toOffsets.apply(name, group),
+                        requireNonNull(topicsByGroup.get(name)),
+                        partitions,
+                        brokenCopies)));
         Map<LogPosition, TranslatedOffset> results = translator.translate(translations.values().stream()
                 .flatMap(group -> group.positions().stream())
                 .toList());

@@ -22,23 +22,41 @@ final class GroupTranslation {
     private final List<PartitionId> ambiguous = new ArrayList<>();
     private final List<PartitionId> interleaved = new ArrayList<>();
     private final List<PartitionId> empty = new ArrayList<>();
+    private final List<PartitionId> restarted = new ArrayList<>();
     private int uncommitted;
     private long rereads;
 
+    /** @param brokenCopies the source's topics in which a returning group's position says nothing about what it has read */
     GroupTranslation(
-            Map<PartitionId, OffsetAndMetadata> committed, Set<String> topics, OffsetTranslator.Partitions partitions) {
-
+            Map<PartitionId, OffsetAndMetadata> committed,
+            Set<String> topics,
+            OffsetTranslator.Partitions partitions,
+            Set<String> brokenCopies) {
         withoutCopy =
                 partitions.withoutCopy().stream().filter(committed::containsKey).toList();
         for (MirroredPartition partition : partitions.mirrored()) {
             PartitionLog log = partition.from();
             OffsetAndMetadata offset = committed.get(log.id());
-            if (offset != null) {
+            if (topics.contains(log.id().topic())
+                    && brokenCopies.contains(partition.original().id().topic())) {
+                restart(partition.original());
+            } else if (offset != null) {
                 metadataByPosition.put(new LogPosition(partition, offset.offset()), offset.metadata());
             } else if (topics.contains(log.id().topic())) {
                 addUncommitted(partition);
             }
         }
+    }
+
+    private void restart(PartitionLog original) {
+        offsets.put(original.id(), new OffsetAndMetadata(original.bounds().start()));
+        restarted.add(original.id());
+        rereads += original.bounds().stable() - original.bounds().start();
+    }
+
+    /** Returns whether the partition's offset is only its oldest record, and no translation. */
+    boolean restarts(PartitionId partition) {
+        return restarted.contains(partition);
     }
 
     /**
@@ -121,12 +139,19 @@ final class GroupTranslation {
     }
 
     private String describe() {
+        List<String> reasons = new ArrayList<>();
+        if (!ambiguous.isEmpty()) {
+            reasons.add("compaction or retention has removed those around its offset in "
+                    + MigrationBlocker.abbreviateList(ambiguous));
+        }
+        if (!restarted.isEmpty()) {
+            reasons.add("it has read an incomplete copy of " + MigrationBlocker.abbreviateList(restarted));
+        }
         return "continues in " + Plurals.format(offsets.size(), "partition")
-                + (rereads == 0
+                + (reasons.isEmpty()
                         ? " at exactly its next record"
-                        : " and rereads at most " + Plurals.format(rereads, "record")
-                                + ", because compaction or retention has removed those around its offset in "
-                                + MigrationBlocker.abbreviateList(ambiguous))
+                        : " and rereads at most " + Plurals.format(rereads, "record") + ", because "
+                                + String.join(", and ", reasons))
                 + (uncommitted == 0
                         ? ""
                         : "; auto.offset.reset applies to " + Plurals.format(uncommitted, "partition")

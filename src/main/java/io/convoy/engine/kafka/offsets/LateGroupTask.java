@@ -76,6 +76,6 @@ public final class LateGroupTask implements BackgroundTask {
                 .map(GroupState::name)
                 .filter(group -> MovedGroup.find(context.notes(), group).isEmpty())
                 .forEach(groups::remove);
-        new GroupTransfer(connections, route, true, context).move(groups);
+        GroupTransfer.toDestination(connections, route, context).move(groups);
     }
 }

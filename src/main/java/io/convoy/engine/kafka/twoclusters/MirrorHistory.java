@@ -109,6 +109,18 @@ public record MirrorHistory(
         return problems;
     }
 
+    /** Lists the topics whose copies are incomplete for good, including those that were recreated since the last reading. */
+    public static Set<String> listBrokenCopies(TopicLogs source, RunNotes notes) {
+        Map<String, TopicHistory> topics =
+                new TreeMap<>(find(notes).map(MirrorHistory::topics).orElse(Map.of()));
+        Map<String, String> ids = source.readTopicIds();
+        topics.entrySet()
+                .removeIf(topic -> topic.getValue().damage().isEmpty()
+                        && !MirrorDamageDetector.hasChanged(
+                                topic.getValue().sourceId(), ids.getOrDefault(topic.getKey(), TopicLogs.NO_ID)));
+        return topics.keySet();
+    }
+
     /** Returns whether nothing but an unfinished comparison of keys speaks against the topic's copy. */
     public boolean isBeingCompared(String topic) {
         return uncompared.orElse(Set.of()).contains(topic);

@@ -147,9 +147,10 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
             if (groups.isEmpty()) {
                 return new Outcome.Done(List.of("No group has offsets in " + route.destination()));
             }
+            LiveTopicLogs source = new LiveTopicLogs(connections.getTopicAdminForSide(context, route.source()));
             Set<String> written = new ContentSampler(
                             route,
-                            new LiveTopicLogs(connections.getTopicAdminForSide(context, route.source())),
+                            source,
                             new LiveTopicLogs(connections.getTopicAdminForSide(context, route.destination())))
                     .listTopicsWithOwnRecords(context.notes());
             if (!written.isEmpty()) {
@@ -157,7 +158,8 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
                         fallback + "their results may be in " + MigrationBlocker.abbreviateList(List.copyOf(written))
                                 + " there" + fillSourceOffsets(route, groups, context)));
             }
-            Map<String, GroupMove> moves = mover.moveToSource(route, groups, context);
+            Map<String, GroupMove> moves =
+                    mover.moveToSource(route, groups, MirrorHistory.listBrokenCopies(source, context.notes()), context);
             Map<String, String> unmoved = selectDetails(moves, move -> move.status() != Status.MOVED);
             if (mayWait && moves.values().stream().anyMatch(move -> move.status() == Status.PENDING)) {
                 return Outcome.waiting(

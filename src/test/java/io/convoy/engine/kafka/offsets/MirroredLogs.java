@@ -78,7 +78,7 @@ final class MirroredLogs {
 
     GroupMove moveGroup(Map<PartitionId, OffsetAndMetadata> committed) {
         OffsetTranslator translator = new OffsetTranslator(ROUTE, source.asTopicLogs(), copy.asTopicLogs(), true);
-        GroupTranslation group = new GroupTranslation(committed, TOPICS, translator.readPartitions(TOPICS));
+        GroupTranslation group = new GroupTranslation(committed, TOPICS, translator.readPartitions(TOPICS), Set.of());
         Map<LogPosition, TranslatedOffset> results = translator.translate(group.positions());
         group.complete(results, translator.findInterleaved(results));
         return group.toMove("new");

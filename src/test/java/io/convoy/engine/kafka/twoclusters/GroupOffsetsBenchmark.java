@@ -234,7 +234,8 @@ class GroupOffsetsBenchmark {
                 .isEqualTo(readNextNumbers(source, group));
 
         stopAt(destination, group, topic, lag * 9 / 10);
-        double pauseBack = awaitMove(() -> mover.moveToSource(ROUTE, Set.of(group), createContext()), Instant.now());
+        double pauseBack =
+                awaitMove(() -> mover.moveToSource(ROUTE, Set.of(group), Set.of(), createContext()), Instant.now());
         assertThat(readNextNumbers(source, group)).isEqualTo(readNextNumbers(destination, group));
         System.out.printf(
                 Locale.ROOT,

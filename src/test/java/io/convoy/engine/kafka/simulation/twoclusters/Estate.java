@@ -40,6 +40,8 @@ final class Estate {
     /** The objections whose consequence the operator has accepted by name, such as {@code order:audit}. */
     final Set<String> acceptedLosses = new TreeSet<>();
 
+    final Set<String> recreatedTopics = new TreeSet<>();
+
     /** The topics of the source that must not move. */
     final Map<String, RecordTopic> stayingTopics = new TreeMap<>();
 

@@ -100,13 +100,22 @@ final class RecordInvariants {
         RecordLog.Entry latest = Objects.requireNonNullElse(
                 latestReceived.put(new Sequence(client.name, write.writer, write.partition), entry), entry);
         Write previous = latest.payload().write();
-        if (previous != null && previous.id > write.id && isRequired(write) && isOrdered(write.partition.topic())) {
+        if (previous != null
+                && previous.id > write.id
+                && isRequired(write)
+                && isOrdered(write.partition.topic())
+                && !wasSkippedByMirror(write, previous)) {
             report(
                     Invariant.INTEGRITY,
                     "reordered",
                     client + " gets " + write + ", after " + (latest.isAborted() ? "an aborted copy of " : "")
                             + previous);
         }
+    }
+
+    /** MirrorMaker resumes a recreated topic at the old offset. A group that has read on in the copy can only get the skipped records late. */
+    private boolean wasSkippedByMirror(Write write, Write later) {
+        return estate.recreatedTopics.contains(write.partition.topic()) && !write.wasCopied && later.wasCopied;
     }
 
     /** An undeclared writer of the same topic cannot be told from the application. */

@@ -65,6 +65,7 @@ record TopicFaults(Estate estate, ProtectionInvariants protection) {
     /** The owner gives up the old records, and has the consumers start again at the beginning. */
     private void recreateTopic(RecordTopic topic) {
         topic.logs.forEach(log -> log.listWrites().forEach(write -> write.isExpired = true));
+        estate.recreatedTopics.add(topic.name);
         estate.source.deleteTopic(topic.name);
         estate.source.createTopic(
                 topic.name,
