@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -76,9 +77,17 @@ public final class MailServerForTests implements AutoCloseable {
 
     /** Returns what was delivered to the address's mailbox, oldest first. */
     public List<ReceivedMail> listMails(String address) {
-        return server.findReceivedMessages(user -> user.getEmail().equalsIgnoreCase(address), message -> true)
-                .map(MailServerForTests::read)
-                .toList();
+        // GreenMail streams over lists to which its threads add new messages.
+        return await().atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .ignoreException(ConcurrentModificationException.class)
+                .until(
+                        () -> server.findReceivedMessages(
+                                        user -> user.getEmail().equalsIgnoreCase(address), message -> true)
+                                .map(MailServerForTests::read)
+                                .toList(),
+                        mails -> true);
     }
 
     public ReceivedMail awaitMail(String address, Predicate<ReceivedMail> condition) {
