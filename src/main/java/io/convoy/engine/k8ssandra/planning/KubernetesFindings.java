@@ -148,7 +148,7 @@ final class KubernetesFindings {
                     subject,
                     "It has " + Plurals.format(datacenter.size(), "node")
                             + ". The new operator sets three replicas of system_auth for it whatever its size, so that"
-                            + "  no role can log in there while a node is down.",
+                            + " no role can log in there while a node is down.",
                     "Scale it to " + AUTH_REPLICAS + " nodes, or accept this by approving the plan.");
         }
         if (datacenter.datacenterSpec().hasValueAt("perNodeConfigMapRef")) {
