@@ -5,11 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.common.base.StepId;
+import io.convoy.engine.cassandra.ring.SchemaAgreement;
+import io.convoy.manual.CampaignFaults.Fault;
+import io.convoy.manual.CampaignFaults.Kind;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The operator of a fault campaign, who answers questions, moves clients and retries, but never waives or overrides. */
@@ -18,13 +23,17 @@ final class CampaignOperator {
     static final Duration STEP_TIMEOUT = Duration.ofMinutes(12);
 
     private static final int MAX_RETRIES = 30;
+    private static final Pattern NODES_OF_VERSION = Pattern.compile(" on ([\\d., ]*\\d)");
 
     private final OperatorShell shell;
     private final CampaignCluster cluster;
+    private final CampaignFaults faults;
     private final RunObserver observer;
     private final String path;
     private final Set<String> actedSteps = new HashSet<>();
     private int retries;
+    private String lastReason = "";
+    private long lastReasonSince;
 
     /** The run as the API shows it. */
     record RunView(JsonNode json, List<JsonNode> steps) {
@@ -61,9 +70,11 @@ final class CampaignOperator {
         }
     }
 
-    private CampaignOperator(OperatorShell shell, CampaignCluster cluster, RunObserver observer) {
+    private CampaignOperator(
+            OperatorShell shell, CampaignCluster cluster, CampaignFaults faults, RunObserver observer) {
         this.shell = shell;
         this.cluster = cluster;
+        this.faults = faults;
         this.observer = observer;
         this.path = "/runs/"
                 + await().atMost(Duration.ofMinutes(3))
@@ -87,7 +98,7 @@ final class CampaignOperator {
         await().atMost(Duration.ofMinutes(3))
                 .untilAsserted(() -> shell.run("convoy plan %s; convoy approve %<s".formatted(CampaignCluster.NAME)));
         shell.run("convoy wave start pilot");
-        return new CampaignOperator(shell, cluster, new RunObserver(shell, CampaignCluster.NAME));
+        return new CampaignOperator(shell, cluster, faults, new RunObserver(shell, CampaignCluster.NAME));
     }
 
     RunView readRun() throws IOException {
@@ -97,6 +108,7 @@ final class CampaignOperator {
 
     /** Attends to the run until it has reached a position or its end. */
     RunView advanceTo(int position, CampaignRoute route) throws IOException {
+        lastReason = "";
         RunView run = readRun();
         while (!run.isFinal() && route.positionOf(run) < position) {
             int from = route.positionOf(run);
@@ -121,6 +133,7 @@ final class CampaignOperator {
     /** Does whatever the run is waiting for. */
     private void attend(RunView run) throws Exception {
         JsonNode step = run.steps().get(run.index());
+        restartNodeWithOldSchema(run.json().path("reason").asText());
         if (run.state().equals("PAUSED")) {
             request("resume");
         } else if (run.state().equals("NEEDS_ATTENTION")) {
@@ -132,6 +145,28 @@ final class CampaignOperator {
                 && step.hasNonNull("progress")
                 && !step.path("progress").hasNonNull("gateClosure")) {
             answer(run, step);
+        }
+    }
+
+    /** Follows Convoy's remedy. The node that has missed a change is taken to be one with the rarest schema version. */
+    private void restartNodeWithOldSchema(String reason) throws Exception {
+        if (!reason.equals(lastReason)) {
+            lastReason = reason;
+            lastReasonSince = System.nanoTime();
+        }
+        if (reason.contains(SchemaAgreement.REMEDY)
+                && Duration.ofNanos(System.nanoTime() - lastReasonSince).toMinutes() >= 3) {
+            String address = NODES_OF_VERSION
+                    .matcher(reason)
+                    .results()
+                    .map(version -> version.group(1).split(", ", -1))
+                    .min(Comparator.comparingInt(nodes -> nodes.length))
+                    .orElseThrow()[0];
+            System.out.println("  restart of " + address + ": " + reason);
+            Fault restart = new Fault(Kind.CRASHED_MACHINE, 0, address);
+            faults.inject(restart, 0);
+            faults.heal(restart, false);
+            lastReason = "";
         }
     }
 

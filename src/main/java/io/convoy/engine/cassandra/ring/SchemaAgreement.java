@@ -14,6 +14,10 @@ import java.util.stream.Collectors;
 /** Checks that all live nodes have the same schema version, by asking each node directly. */
 public final class SchemaAgreement {
 
+    /** Cassandra 4.1 does not repeat a request for the schema whose answer was lost, so waiting may never end. */
+    public static final String REMEDY =
+            "If they still differ after three minutes without a network fault, restart the nodes that lack the change, one at a time";
+
     private final CassandraConnections connections;
 
     public SchemaAgreement(CassandraConnections connections) {
@@ -57,7 +61,7 @@ public final class SchemaAgreement {
                 ? Optional.empty()
                 : Optional.of(nodesByVersion.entrySet().stream()
                         .map(entry -> entry.getKey() + " on " + entry.getValue())
-                        .collect(Collectors.joining("; ", "schema versions differ: ", "")));
+                        .collect(Collectors.joining("; ", "schema versions differ: ", ". " + REMEDY)));
     }
 
     /** Returns the nodes that seem down, but run and see the others down in turn. They may still coordinate writes. */
