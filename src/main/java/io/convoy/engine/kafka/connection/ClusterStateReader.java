@@ -82,6 +82,10 @@ public final class ClusterStateReader {
         return readView(liveBrokers, describeLogDirs(liveBrokers.ids()), topic -> true, this::listReassignments);
     }
 
+    List<Disk> readDisks(List<Integer> brokers) {
+        return toDisks(describeLogDirs(brokers));
+    }
+
     /** Reads the selected topics of a cluster that is left for another. Sizes are zero if it refuses to tell them. */
     KafkaView readSourceState(Predicate<String> isSelected) {
         LiveBrokers liveBrokers = readLiveBrokers();

@@ -7,6 +7,7 @@ import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.model.Assignment;
 import io.convoy.engine.kafka.model.BrokerConfiguration;
 import io.convoy.engine.kafka.model.BrokerId;
+import io.convoy.engine.kafka.model.Disk;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.PartitionId;
@@ -89,6 +90,10 @@ public final class LiveCluster {
      */
     public KafkaView refreshState(KafkaView previous, Set<String> topics) {
         return stateReader().refreshState(previous, topics);
+    }
+
+    public List<Disk> readDisks(List<Integer> brokers) {
+        return stateReader().readDisks(brokers);
     }
 
     /**

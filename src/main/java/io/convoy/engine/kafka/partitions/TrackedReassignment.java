@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.leaders.LeaderTrials;
 import io.convoy.engine.kafka.model.BrokerId;
+import io.convoy.engine.kafka.model.Disk;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.PartitionState;
@@ -36,6 +37,9 @@ final class TrackedReassignment {
 
     private static final int FULL_SCAN_INTERVAL_FACTOR = 20;
 
+    /** A copy at 400 MB/s needs this long for the space that {@link Disk#isFull} leaves. */
+    private static final Duration DISK_CHECK_INTERVAL = Duration.ofSeconds(5);
+
     private final MovePartitions step;
     private final ReassignmentRequest request;
     private final ReassignmentScheduler scheduler;
@@ -44,6 +48,8 @@ final class TrackedReassignment {
     private final Map<String, List<PartitionState>> partitionsByTopic = new HashMap<>();
 
     private final KafkaView view;
+
+    private Instant disksReadAt;
 
     /**
      * Starts tracking a reassignment plan.
@@ -63,6 +69,7 @@ final class TrackedReassignment {
         this.scheduler = new ReassignmentScheduler(plan);
         this.progress = ReassignmentProgress.of(view, step);
         this.view = view;
+        this.disksReadAt = scanStart;
         cachePartitions(view);
         this.nextFullScan = scanEnd.plus(Duration.between(scanStart, scanEnd).multipliedBy(FULL_SCAN_INTERVAL_FACTOR));
     }
@@ -160,13 +167,33 @@ final class TrackedReassignment {
     /**
      * Rereads only the topics that are being moved. Returns false if the whole cluster must be scanned instead. That is
      * the case when a full scan is due, when the planned moves are complete, or when the step, the brokers, the
-     * partitions' health or their replication factors have changed.
+     * partitions' health or their replication factors have changed, or when a disk that receives a copy is full.
      */
     boolean tryRefresh(MovePartitions currentStep, LiveCluster liveCluster, Instant now) {
         return currentStep.equals(step)
                 && now.isBefore(nextFullScan)
                 && refreshMovingTopics(liveCluster)
-                && !scheduler.isComplete();
+                && !scheduler.isComplete()
+                && haveReceiversSpace(liveCluster, now);
+    }
+
+    /** A disk can fill long before the next full scan of a large cluster. */
+    private boolean haveReceiversSpace(LiveCluster liveCluster, Instant now) {
+        List<Integer> receivers = movingTopicsView().partitions().stream()
+                .flatMap(partition -> partition.replicas().adding().stream())
+                .map(BrokerId::value)
+                .distinct()
+                .toList();
+        if (receivers.isEmpty() || now.isBefore(disksReadAt.plus(DISK_CHECK_INTERVAL))) {
+            return true;
+        }
+        disksReadAt = now;
+        try {
+            return liveCluster.readDisks(receivers).stream().noneMatch(Disk::isFull);
+        } catch (UnreachableKafkaException e) {
+            // The full scan reveals the cause.
+            return false;
+        }
     }
 
     private boolean refreshMovingTopics(LiveCluster liveCluster) {

@@ -115,6 +115,23 @@ class BusyReassignmentTest {
     }
 
     @Test
+    void aCopyToAFullDiskIsCancelledWithoutWaitingForAFullScan() {
+        Move move = new Move();
+        move.large.size *= 100;
+        move.pollFor(Duration.ofMinutes(3));
+        // The disks fill at different times after a full scan.
+        for (int seconds = 0; seconds < 10; seconds++) {
+            move.pollFor(Duration.ofSeconds(seconds));
+            assertThat(move.large.replicas).containsAnyElementsOf(move.step.destination());
+
+            move.world.kafka.fullDisks.addAll(move.step.destination());
+
+            assertThat(move.pollFor(Duration.ofSeconds(5))).asString().contains("Almost no space is left");
+            move.world.kafka.fullDisks.clear();
+        }
+    }
+
+    @Test
     void theStepEndsAlthoughTopicsAreCreatedAllTheTime() {
         Move move = new Move();
         move.world.createTopicsEvery(Duration.ofSeconds(8), Duration.ofMinutes(3));

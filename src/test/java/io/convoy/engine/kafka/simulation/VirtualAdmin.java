@@ -312,10 +312,12 @@ record VirtualAdmin(VirtualKafka kafka, ClientState applications, ConvoyLink lin
                             null,
                             replicas,
                             DISK_BYTES,
-                            DISK_BYTES
-                                    - replicas.values().stream()
-                                            .mapToLong(ReplicaInfo::size)
-                                            .sum()));
+                            kafka.fullDisks.contains(broker)
+                                    ? 0
+                                    : DISK_BYTES
+                                            - replicas.values().stream()
+                                                    .mapToLong(ReplicaInfo::size)
+                                                    .sum()));
         });
     }
 

@@ -53,6 +53,9 @@ final class VirtualKafka {
     /** These topics are deleted right after the next listing has named them. */
     final Set<String> deletedAfterListing = new TreeSet<>();
 
+    /** The brokers whose disks something other than Kafka has filled. */
+    final Set<Integer> fullDisks = new TreeSet<>();
+
     /** An ACL denies Convoy these topics, whether or not they exist. */
     final Set<String> hiddenTopics = new TreeSet<>();
 
