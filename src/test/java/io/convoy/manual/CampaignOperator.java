@@ -11,8 +11,10 @@ import io.convoy.manual.CampaignFaults.Kind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -32,8 +34,9 @@ final class CampaignOperator {
     private final String path;
     private final Set<String> actedSteps = new HashSet<>();
     private int retries;
-    private String lastReason = "";
-    private long lastReasonSince;
+
+    /** When each schema disagreement was first seen since the last fault. A run has no reason while it is polled. */
+    private final Map<String, Long> disagreementsSince = new HashMap<>();
 
     /** The run as the API shows it. */
     record RunView(JsonNode json, List<JsonNode> steps) {
@@ -108,7 +111,7 @@ final class CampaignOperator {
 
     /** Attends to the run until it has reached a position or its end. */
     RunView advanceTo(int position, CampaignRoute route) throws IOException {
-        lastReason = "";
+        disagreementsSince.clear();
         RunView run = readRun();
         while (!run.isFinal() && route.positionOf(run) < position) {
             int from = route.positionOf(run);
@@ -150,12 +153,11 @@ final class CampaignOperator {
 
     /** Follows Convoy's remedy. The node that has missed a change is taken to be one with the rarest schema version. */
     private void restartNodeWithOldSchema(String reason) throws Exception {
-        if (!reason.equals(lastReason)) {
-            lastReason = reason;
-            lastReasonSince = System.nanoTime();
-        }
+        long now = System.nanoTime();
         if (reason.contains(SchemaAgreement.REMEDY)
-                && Duration.ofNanos(System.nanoTime() - lastReasonSince).toMinutes() >= 3) {
+                && Duration.ofNanos(now - disagreementsSince.computeIfAbsent(reason, first -> now))
+                                .toMinutes()
+                        >= 3) {
             String address = NODES_OF_VERSION
                     .matcher(reason)
                     .results()
@@ -166,7 +168,7 @@ final class CampaignOperator {
             Fault restart = new Fault(Kind.CRASHED_MACHINE, 0, address);
             faults.inject(restart, 0);
             faults.heal(restart, false);
-            lastReason = "";
+            disagreementsSince.clear();
         }
     }
 
