@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * Judges which brokers have copied the probe records. It performs no I/O.
@@ -31,9 +33,24 @@ record ProbeCopies(
                 .map(broker -> "the controller has not reached " + describeEndpoint(broker)));
     }
 
-    List<Integer> listPartitionsWithWrongLeader(Map<Integer, Integer> leaders) {
+    /** Returns whether each broker is the preferred leader of its partition, and all others are its followers. */
+    boolean hasPlannedReplicas(Map<Integer, TopicPartitionInfo> partitions) {
+        List<Integer> present = listPresent().map(PlannedBroker::id).toList();
+        return listPresent().allMatch(broker -> {
+            List<Integer> replicas = Stream.ofNullable(partitions.get(planned.indexOf(broker)))
+                    .flatMap(partition -> partition.replicas().stream())
+                    .map(Node::id)
+                    .toList();
+            return replicas.indexOf(broker.id()) == 0 && replicas.containsAll(present);
+        });
+    }
+
+    List<Integer> listPartitionsWithWrongLeader(Map<Integer, TopicPartitionInfo> partitions) {
         return listPresent()
-                .filter(broker -> leaders.getOrDefault(planned.indexOf(broker), -1) != broker.id())
+                .filter(broker -> Optional.ofNullable(partitions.get(planned.indexOf(broker)))
+                        .map(TopicPartitionInfo::leader)
+                        .filter(leader -> leader.id() == broker.id())
+                        .isEmpty())
                 .map(planned::indexOf)
                 .toList();
     }

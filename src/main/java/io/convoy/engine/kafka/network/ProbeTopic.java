@@ -60,17 +60,14 @@ public record ProbeTopic(String name, Admin admin, ClusterStateReader.FutureAwai
                 "deleting the topic " + name);
     }
 
-    /** Returns the leader of each partition that has one. */
-    Map<Integer, Integer> readLeaders() {
+    /** Returns the partitions by their numbers. */
+    Map<Integer, TopicPartitionInfo> readPartitions() {
         return awaiter
                 .await(admin.describeTopics(List.of(name)).allTopicNames(), "describing the topic " + name)
                 .values()
                 .stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .filter(partition -> partition.leader() != null)
-                .collect(Collectors.toMap(
-                        TopicPartitionInfo::partition,
-                        partition -> partition.leader().id()));
+                .collect(Collectors.toMap(TopicPartitionInfo::partition, partition -> partition));
     }
 
     /** Returns the size of each replica, by broker and partition. The in-sync lists would prove nothing: they start out complete. */

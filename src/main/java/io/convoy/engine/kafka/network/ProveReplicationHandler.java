@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
@@ -145,7 +146,13 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
     /** Writes the records that are still missing, and describes why the copies cannot be judged yet. */
     @NeedsNoProof("The topic is named after the run, and holds only its test records.")
     private Optional<String> writeRecords(ProbeTopic topic, ProbeCopies copies, StepContext context) {
-        List<Integer> misled = copies.listPartitionsWithWrongLeader(topic.readLeaders());
+        Map<Integer, TopicPartitionInfo> partitions = topic.readPartitions();
+        if (!copies.hasPlannedReplicas(partitions)) {
+            // Moving the replicas back would keep records that were copied from other leaders.
+            topic.delete();
+            return Optional.of(topic.name() + " no longer has its planned replicas, so Convoy creates it again");
+        }
+        List<Integer> misled = copies.listPartitionsWithWrongLeader(partitions);
         if (!misled.isEmpty()) {
             connections
                     .getCluster(context.cluster())

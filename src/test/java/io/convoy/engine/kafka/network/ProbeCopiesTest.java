@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
 
 class ProbeCopiesTest {
@@ -29,7 +31,31 @@ class ProbeCopiesTest {
         ProbeCopies copies = judge(Map.of(1, Map.of(0, COPIED, 1, COPIED), 4, Map.of(0, COPIED, 1, COPIED)));
 
         assertThat(copies.describeMissingCopies()).isEmpty();
-        assertThat(copies.listPartitionsWithWrongLeader(Map.of(0, 1, 1, 1))).containsExactly(1);
+        assertThat(copies.listPartitionsWithWrongLeader(layOut(List.of(1, 4), List.of(1, 4))))
+                .containsExactly(1);
+    }
+
+    @Test
+    void aTopicWithOtherReplicasProvesNothing() {
+        ProbeCopies copies = judge(Map.of());
+
+        assertThat(copies.hasPlannedReplicas(layOut(List.of(1, 4), List.of(4, 1))))
+                .isTrue();
+        assertThat(copies.hasPlannedReplicas(layOut(List.of(1, 4), List.of(1, 4))))
+                .isFalse();
+        assertThat(copies.hasPlannedReplicas(layOut(List.of(1, 4), List.of(4, 2))))
+                .isFalse();
+        assertThat(copies.hasPlannedReplicas(Map.of())).isFalse();
+    }
+
+    private static Map<Integer, TopicPartitionInfo> layOut(List<Integer> first, List<Integer> second) {
+        return Map.of(0, ledByFirstReplica(0, first), 1, ledByFirstReplica(1, second));
+    }
+
+    private static TopicPartitionInfo ledByFirstReplica(int partition, List<Integer> ids) {
+        List<Node> replicas =
+                ids.stream().map(id -> new Node(id, "broker.invalid", 9092)).toList();
+        return new TopicPartitionInfo(partition, replicas.get(0), replicas, replicas);
     }
 
     private static ProbeCopies judge(Map<Integer, Map<Integer, Long>> sizes) {
