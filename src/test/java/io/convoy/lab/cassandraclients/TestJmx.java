@@ -63,6 +63,17 @@ public final class TestJmx {
         }
     }
 
+    /** Returns the output of {@code nodetool gossipinfo}. */
+    public static String readGossip(String address) {
+        try (RMIConnector connector = connect(address)) {
+            return (String) connector
+                    .getMBeanServerConnection()
+                    .getAttribute(new ObjectName("org.apache.cassandra.net:type=FailureDetector"), "AllEndpointStates");
+        } catch (IOException | NotBoundException | JMException e) {
+            throw new AssertionError("Could not read the gossip state of " + address, e);
+        }
+    }
+
     /** Connects without JNDI, which Quarkus disables in any JVM in which it has run. */
     @SuppressWarnings("BanJNDI")
     private static RMIConnector connect(String address) throws IOException, NotBoundException {

@@ -126,7 +126,7 @@ final class NodeDeparture {
             return DepartureState.inProgress(
                     address + " is up for " + observerAddress.get() + " but its JMX does not answer");
         }
-        return advanceRemoval(observer, member, ring, proof);
+        return advanceRemoval(clusterConnections, observer, member, ring, proof);
     }
 
     /** Starts or follows {@code removenode} on the observer. It never decommissions, even if the node answers again. */
@@ -138,7 +138,7 @@ final class NodeDeparture {
         String address = member.address();
         StorageService observer = clusterConnections.storageService(observerAddress);
         return observer.tokenToEndpoint().containsValue(address)
-                ? advanceRemoval(observer, member, Ring.of(clusterConnections), proof)
+                ? advanceRemoval(clusterConnections, observer, member, Ring.of(clusterConnections), proof)
                 : describeRemovedNode(address, Optional.empty());
     }
 
@@ -224,7 +224,11 @@ final class NodeDeparture {
     }
 
     private DepartureState advanceRemoval(
-            StorageService observer, Deletable.RingMember member, Ring ring, DeletionProof proof) {
+            ClusterConnections clusterConnections,
+            StorageService observer,
+            Deletable.RingMember member,
+            Ring ring,
+            DeletionProof proof) {
         String address = member.address();
         String status = readRemovalStatus(observer);
         if (isCallPending(address) || !status.startsWith("No token removals")) {
@@ -236,12 +240,29 @@ final class NodeDeparture {
             return DepartureState.failure(
                     "Removal of " + address + " was refused by " + observer.address() + ": " + error.get());
         }
+        // Cassandra would wait without end for that node's confirmation. The views differ when a node's former address
+        // returns from gossip, which happens on each node at another time.
+        Optional<String> uninformed = observer.liveNodes().stream()
+                .filter(other -> ring.findPeer(other).isPresent() && lacksMember(clusterConnections, other, address))
+                .findFirst();
+        if (uninformed.isPresent() && observer.tokenToEndpoint().containsValue(address)) {
+            return DepartureState.inProgress(
+                    address + " is down. Its removal waits until " + uninformed.get() + " lists it as a member too");
+        }
         String hostId = ring.findPeer(address).map(Peer::hostId).orElseGet(() -> observer.endpointToHostId()
                 .get(address));
         return trackOperation(
                 address,
                 observer.startRemoveNode(member, hostId, proof),
                 "it is down; its removal was started by " + observer.address());
+    }
+
+    private static boolean lacksMember(ClusterConnections clusterConnections, String node, String member) {
+        try {
+            return !clusterConnections.storageService(node).tokenToEndpoint().containsValue(member);
+        } catch (UnreachableException e) {
+            return false;
+        }
     }
 
     /**

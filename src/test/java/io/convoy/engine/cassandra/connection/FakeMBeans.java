@@ -56,7 +56,9 @@ record FakeMBeans(FakeRing ring, FakeRing.Node node) implements Stubs.Behavior {
             case "JoiningNodes", "LeavingNodes", "MovingNodes" -> List.of();
             case "LoadMap" -> Map.of(node.address, "1 MiB");
             case "TokenToEndpointMap" ->
-                ring.nodes.stream().collect(Collectors.toMap(FakeRing.Node::token, member -> member.address));
+                ring.nodes.stream()
+                        .filter(member -> !node.unknownMembers.contains(member))
+                        .collect(Collectors.toMap(FakeRing.Node::token, member -> member.address));
             default -> throw new AssertionError("The fake has no attribute " + name);
         };
     }

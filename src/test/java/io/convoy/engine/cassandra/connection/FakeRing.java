@@ -26,6 +26,7 @@ public final class FakeRing {
         public final String datacenter;
         public final Map<String, String> settings = new HashMap<>(Map.of("hinted_handoff_enabled", "true"));
         public final List<String> connectedRoles = new ArrayList<>();
+        public final List<Node> unknownMembers = new ArrayList<>();
         public String rack = "r1";
         public boolean isUp = true;
         public long startMillis = 1;

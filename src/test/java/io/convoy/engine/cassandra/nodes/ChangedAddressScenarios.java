@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.nodes;
 import static io.convoy.engine.cassandra.nodes.DatacenterMoveRig.NEW;
 import static io.convoy.engine.cassandra.nodes.DatacenterMoveRig.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.connection.RebuildStreams;
@@ -19,10 +20,12 @@ import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.provision.NodeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Scenarios in which a new node restarts with its data at another address, as a rescheduled pod does. */
 final class ChangedAddressScenarios {
@@ -70,7 +73,8 @@ final class ChangedAddressScenarios {
                         first.software(),
                         first.version(),
                         first.settings()));
-        TestJmx.flushSchema(move.newAddresses().get(0));
+        String formerAddress = move.newAddresses().get(0);
+        TestJmx.flushSchema(formerAddress);
         LabNode node = move.target().nodes().get(0);
         node.stop();
         // The lab keeps a node's address for as long as it has a description.
@@ -82,5 +86,9 @@ final class ChangedAddressScenarios {
                     new JoinDatacenterHandler(observer.connections()),
                     new JoinDatacenter(NEW, Map.of(DatacenterMoveRig.RACK, 3)));
         }
+        // If the node returns sooner, a former address can stay in gossip and disturb the later scenarios.
+        await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> assertThat(
+                        Stream.concat(move.oldAddresses().stream(), move.newAddresses().stream()))
+                .noneMatch(member -> TestJmx.readGossip(member).contains("/" + formerAddress + "\n")));
     }
 }

@@ -59,6 +59,22 @@ class NodeRemovalReadFaultsTest {
     }
 
     @Test
+    void aDeadNodeIsRemovedOnlyWhenAllLiveNodesListIt() {
+        ring.keyspaces.put("shop", perDatacenter(NEW, 3));
+        ring.oldNode.isUp = false;
+        ring.oldNode.answersJmx = false;
+        ring.addNode("127.0.2.2", NEW);
+        FakeRing.Node lateNode = ring.nodes.get(2);
+
+        lateNode.unknownMembers.add(ring.oldNode);
+        assertThat(decommissions(ReadFaults.none())).isFalse();
+
+        lateNode.unknownMembers.clear();
+        assertThat(decommissions(ReadFaults.none())).isTrue();
+        assertThat(ring.changes).containsExactly("removeNode on " + ring.newNode.address);
+    }
+
+    @Test
     void aNodeDoesNotLeaveWithoutAProof() {
         ring.keyspaces.put("shop", perDatacenter(NEW, 3));
         StepContext unguarded = start(Direction.FORWARD).nextContext().withProof(DeletionProof.NONE);
