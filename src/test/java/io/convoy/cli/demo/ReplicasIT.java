@@ -94,7 +94,7 @@ class ReplicasIT {
         }
     }
 
-    /** The older build must be 43d9e977 or later: 893e926 cannot record attempts once the database has been migrated. */
+    /** The older build must be 43d9e977. Later releases share Quartz's triggers, and 893e926 cannot record attempts. */
     @Test
     @EnabledIfSystemProperty(named = "convoy.older.jar", matches = ".+")
     void aNewInstanceWaitsForAnOlderOneAndThenContinuesItsRuns() throws Exception {
