@@ -1,9 +1,13 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /** Tells which changes of a topic's settings let the brokers delete records that they would otherwise keep. */
 final class RetentionSettings {
@@ -15,7 +19,25 @@ final class RetentionSettings {
     /** The switches of tiered storage, also those of Confluent and Redpanda. */
     private static final Pattern TIERING = Pattern.compile("(.*\\.)?(remote|tier)\\..*");
 
+    /** Brokers check the retention every five minutes by default, and delete only whole segments. Lower limits suggest a purge. */
+    private static final Map<String, Long> LOWEST_LASTING_LIMITS =
+            new TreeMap<>(Map.of("retention.ms", 300_000L, "retention.bytes", 1L << 20));
+
     private RetentionSettings() {}
+
+    /** Returns the setting, as {@code key=value}, with which the topic's owner seems to be purging it. */
+    static Optional<String> findPurgingLimit(Map<String, String> settings) {
+        if (!parseList(settings.getOrDefault("cleanup.policy", "delete")).contains("delete")) {
+            return Optional.empty();
+        }
+        return LOWEST_LASTING_LIMITS.entrySet().stream()
+                .filter(lowest -> {
+                    long limit = NumberUtils.toLong(settings.get(lowest.getKey()), -1);
+                    return limit >= 0 && limit < lowest.getValue();
+                })
+                .map(lowest -> lowest.getKey() + "=" + settings.get(lowest.getKey()))
+                .findFirst();
+    }
 
     static boolean mayDeleteRecords(String key, String from, String to) {
         if (LIMITS.matcher(key).matches()) {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A new topic gets all of them once.
  * <li>After its writer's release, only the values that Convoy set temporarily are replaced.
  * <li>A change that may delete records is made only to a new, empty topic. Otherwise it is an objection.
+ * <li>A retention that was copied during a purge is an objection until the purge has ended.
  * </ul>
  */
 final class SettingAlignment {
@@ -128,6 +129,7 @@ final class SettingAlignment {
         Set<String> configured = new TreeSet<>();
         Map<String, Map<String, String>> allowed = new TreeMap<>();
         List<StepObjection> objections = new ArrayList<>();
+        Set<String> desiredNames = desired.stream().map(TopicDefinition::name).collect(Collectors.toSet());
         for (TopicDefinition topic : actual) {
             boolean isNew = !known.contains(topic.name());
             Map<String, String> changes = new TreeMap<>(all.toConfigure().getOrDefault(topic.name(), Map.of()));
@@ -136,6 +138,9 @@ final class SettingAlignment {
                             !isNew && !isMarker(topic, change) && !follows(topic, change.getKey(), change.getValue()));
             Optional<StepObjection> objection = withholdDeletions(topic, isNew, changes);
             objection.ifPresent(objections::add);
+            if (objection.isEmpty() && desiredNames.contains(topic.name())) {
+                objectToPurge(topic).ifPresent(objections::add);
+            }
             if (!changes.isEmpty()) {
                 allowed.put(topic.name(), changes);
             }
@@ -215,6 +220,19 @@ final class SettingAlignment {
                                 topic.name(),
                                 "Changing " + description + " could delete records in " + step.destination()
                                         + ". Make that change there with kafka-configs.sh, or waive this to keep the present values"))
+                .filter(objection -> !StepObjections.isWaived(context, objection.name()));
+    }
+
+    /** After the writer's release, the end of a purge in the source would no longer reach the destination. */
+    private Optional<StepObjection> objectToPurge(TopicDefinition topic) {
+        return RetentionSettings.findPurgingLimit(topic.settings())
+                .filter(limit -> !isReleased.test(topic))
+                .map(limit -> StepObjection.waivable(
+                        "retention",
+                        topic.name(),
+                        "It has " + limit + ", as during a purge, and would keep that in " + step.destination()
+                                + ". Restore its usual retention in " + step.source()
+                                + ", or waive this to keep the value"))
                 .filter(objection -> !StepObjections.isWaived(context, objection.name()));
     }
 

@@ -204,7 +204,7 @@ public enum KafkaCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.SCHEDULE,
             "Review the topic settings",
-            "Make the named settings equal by hand. Convoy does not copy a setting that could delete records."),
+            "Make the named settings equal by hand, or end the purge. Convoy does not copy a setting that could delete records."),
     ;
 
     @SuppressWarnings("ImmutableEnumChecker")

@@ -68,6 +68,19 @@ class SettingAlignmentTest {
         assertThat(at(MIRROR, "stop-consumers").listObjections(proof)).containsExactly("retention:payments");
     }
 
+    @ParameterizedTest
+    @CsvSource({"retention.ms, 1000", "retention.bytes, 1"})
+    void aLimitThatWasCopiedDuringAPurgeIsAnObjectionUntilThePurgeEnds(String key, String limit) {
+        set(key, limit, limit);
+        assertThat(at(DRAIN, "consumers-read-both").listObjections(proof)).containsExactly("retention:payments");
+
+        original.settings.put(key, "-1");
+        assertThat(at(DRAIN, "consumers-read-both").check(proof)).containsInstanceOf(Outcome.Waiting.class);
+
+        assertThat(at(DRAIN, "consumers-read-both").check(proof)).isEmpty();
+        assertThat(copy.settings).containsEntry(key, "-1");
+    }
+
     @Test
     void aWaiverKeepsTheRetentionAndOtherSettingsStillFollow() {
         copy.endOffset = 0;

@@ -61,7 +61,9 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
                 yield objection.detail().contains("policies") ? waive(objection) : hasChanged;
             }
             case "application" -> estate.declared.add(estate.findClient(subject).orElseThrow());
-            case "retention", "existing-topic" -> waive(objection);
+            // The topic's owner ends a purge without being asked.
+            case "retention" -> !objection.detail().contains("as during a purge") && waive(objection);
+            case "existing-topic" -> waive(objection);
             case "order" -> objection.detail().contains("may be out of order") && accept(objection);
             case "group" ->
                 estate.findClient(subject)
