@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -49,12 +50,19 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
                 EndOffsets.observe(step.datacenter(), drain.consumption().logs(), drain.listDrainedTopics(), context);
         Duration quietTime = endOffsets.quietDuration(context.now());
         Map<String, String> lags = GroupWaivers.withoutWaived(drain.describeLags(), context);
+        String advice = RestoredRecord.existsIn(context.notes())
+                        && !endOffsets
+                                .listChangedWithin(step.apart(), context.now())
+                                .isEmpty()
+                ? ". If producers were moved to " + step.datacenter() + " after the backup of this run, move them back"
+                : "";
         if (lags.isEmpty()) {
             return quietTime.compareTo(step.apart()) >= 0
                     ? GroupWaivers.completeStep(buildEvidence(drain, quietTime), drain.describeLags())
                     : Outcome.waiting(
                             "No group lags. "
-                                    + endOffsets.describeQuietTime(step.datacenter(), step.apart(), context.now()),
+                                    + endOffsets.describeQuietTime(step.datacenter(), step.apart(), context.now())
+                                    + advice,
                             POLL_INTERVAL);
         }
         if (context.now().isBefore(context.attemptStarted().plus(EXPECTED_DRAIN_TIME))) {
@@ -63,7 +71,10 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
                     .forEach(group -> lags.remove(group.name()));
         }
         return GroupWaivers.raiseObjections(
-                        context, "Groups have not read " + step.datacenter() + " to its end", lags, POLL_INTERVAL)
+                        context,
+                        "Groups have not read " + step.datacenter() + " to its end" + advice,
+                        lags,
+                        POLL_INTERVAL)
                 .orElseGet(() -> new Outcome.Waiting(drain.toProgress(), POLL_INTERVAL));
     }
 

@@ -32,6 +32,11 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
             return true;
         }
         boolean hasActed = stopUndeclaredWriters(message);
+        if (message.contains("If producers were moved to " + estate.destination + " after the backup")) {
+            estate.clients.forEach(client -> client.startProducers(estate.source, topic -> true));
+            convoy.get(Trace.class).record("the operator moves the producers back");
+            hasActed = true;
+        }
         for (StepObjection objection : listObjections()) {
             if (resolve(objection, message)) {
                 convoy.get(Trace.class)
