@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 
 /** Lets the clients write and read at random times, wherever their owners have pointed them. */
@@ -108,6 +110,8 @@ final class Workload {
 
     /** Stops the consumers that must not run, and polls the others. */
     void read(Client client) {
+        // A partition that the client discovers in both clusters at once is new in both.
+        Set<TopicPartition> known = Set.copyOf(client.receivedPartitions);
         for (RecordCluster cluster : List.of(estate.destination, estate.source)) {
             if (!client.readsFrom.contains(cluster) || !canUse(client, cluster)) {
                 Optional.ofNullable(client.consumers.remove(cluster)).ifPresent(GroupConsumer::close);
@@ -118,17 +122,18 @@ final class Workload {
                                 client.isCache ? new ConsumerGroup() : joined.getOrCreateGroup(client.name), library));
                 for (String topic : client.reads) {
                     if (cluster.authorizer.allows(Client.PRINCIPAL, AclOperation.READ, topic)) {
-                        cluster.listLogs(topic).forEach(log -> poll(client, cluster, consumer, log));
+                        cluster.listLogs(topic)
+                                .forEach(log -> poll(client, cluster, consumer, log, !known.contains(log.id)));
                     }
                 }
             }
         }
     }
 
-    private void poll(Client client, RecordCluster cluster, GroupConsumer consumer, RecordLog log) {
+    private void poll(Client client, RecordCluster cluster, GroupConsumer consumer, RecordLog log, boolean isNew) {
         if (!consumer.hasPositionIn(log)) {
             Optional<Long> committed = consumer.findCommittedOffset(log);
-            long position = consumer.seek(log, startsAtEarliest(client, cluster, log, committed));
+            long position = consumer.seek(log, startsAtEarliest(client, cluster, log, committed, isNew));
             invariants.checkStart(client, cluster, log.listWritesBefore(position), committed.isPresent());
         }
         if (cluster.equals(estate.source) || client.crashLoop.isOver()) {
@@ -141,10 +146,11 @@ final class Workload {
      * A drain-out asks for the earliest offset. In a new partition and after retention, the default would skip records
      * without any move, so owners start at the earliest there too.
      */
-    private boolean startsAtEarliest(Client client, RecordCluster cluster, RecordLog log, Optional<Long> committed) {
+    private boolean startsAtEarliest(
+            Client client, RecordCluster cluster, RecordLog log, Optional<Long> committed, boolean isNew) {
         return client.isCache
                 || (!estate.options.isMirrored() && cluster.equals(estate.destination))
-                || !client.receivedPartitions.contains(log.id)
+                || isNew
                 || committed.filter(offset -> offset < log.start).isPresent();
     }
 
