@@ -66,16 +66,22 @@ final class Hints {
         if (hint.cell().isOlderThan(hint.row().table.gcGrace())) {
             rows.markDamaged(hint.row());
         } else {
-            if (hint.createdAt()
-                    .isAfter(target.get()
-                            .truncatedAt
-                            .getOrDefault(hint.row().table.id(), Instant.MIN))) {
+            if (followsTruncation(hint, target.get())) {
                 rows.apply(hint.row(), target.get(), hint.cell());
                 recordIfStale(hint, target.get());
             }
             hint.holder().count("type=HintsService,name=HintsSucceeded");
         }
         return true;
+    }
+
+    /** A truncation takes no virtual time, so a later write can have the same instant. */
+    private boolean followsTruncation(Hint hint, Server target) {
+        UUID table = hint.row().table.id();
+        Instant truncatedAt = target.truncatedAt.getOrDefault(table, Instant.MIN);
+        return hint.createdAt().equals(truncatedAt)
+                ? hint.cell().isNewerThan(rows.truncations.getOrDefault(table, Cell.NONE))
+                : hint.createdAt().isAfter(truncatedAt);
     }
 
     private void recordIfStale(Hint hint, Server target) {

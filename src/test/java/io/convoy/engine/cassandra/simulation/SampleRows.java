@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,9 @@ final class SampleRows {
 
     /** Those of the changed rows that have lost a copy to a fault or to Cassandra itself, and not to Convoy. */
     final Set<SampleRow> damaged = new HashSet<>();
+
+    /** The latest truncation of each table, by its id. */
+    final Map<UUID, Cell> truncations = new HashMap<>();
 
     private final ServerRing ring;
     private final Map<String, NavigableMap<Long, SampleRow>> byKeyspace = new TreeMap<>();
@@ -160,6 +165,7 @@ final class SampleRows {
 
     void truncate(Table table) {
         Cell truncation = createCell(Cell.Kind.ABSENT);
+        truncations.put(table.id(), truncation);
         listOf(table).forEach(row -> {
             row.cells.clear();
             row.acknowledged = truncation;
