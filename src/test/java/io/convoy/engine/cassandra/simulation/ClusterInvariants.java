@@ -75,8 +75,8 @@ final class ClusterInvariants {
         boolean isFrozen = ring.members.stream().anyMatch(Server::refusesDrops);
         boolean isDisturbed = !isConvoyUp || !cluster.link.isOpen() || !ring.areConnected(ring.members);
         disturbedAt = isDisturbed ? VirtualTime.now() : disturbedAt;
-        unfrozenAt = isDisturbed || !isFrozen ? VirtualTime.now() : unfrozenAt;
-        // The manual allows a late gap if a call takes longer than expected.
+        // The manual allows a late gap if a call takes longer than expected. On overloaded nodes, that has no bound.
+        unfrozenAt = isDisturbed || !isFrozen || cluster.repairs.isSlowOneRunning() ? VirtualTime.now() : unfrozenAt;
         if (since(unfrozenAt)
                         .compareTo(longestFreeze.multipliedBy(3).dividedBy(2).plus(MONITOR_DELAY))
                 > 0) {

@@ -49,7 +49,7 @@ final class Repairs {
     private final ServerRing ring;
     private final List<Command> running = new ArrayList<>();
 
-    private record Command(Server coordinator, int number, String keyspace, Set<Server> participants) {}
+    private record Command(Server coordinator, int number, String keyspace, Set<Server> participants, boolean isSlow) {}
 
     Repairs(SimulatedCluster cluster, ServerRing ring) {
         this.cluster = cluster;
@@ -75,7 +75,8 @@ final class Repairs {
                 coordinator,
                 coordinator.repairs.size() + 1,
                 keyspace,
-                sessions.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+                sessions.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet()),
+                VirtualTime.now().isBefore(overloadedUntil));
         if (!ring.areConnected(command.participants())
                 || sessions.keySet().stream().anyMatch(replicas -> !replicas.contains(coordinator))
                 || (options.containsKey("columnFamilies") && tables.size() < names.size())) {
@@ -197,6 +198,10 @@ final class Repairs {
 
     boolean isAnyRunning() {
         return !running.isEmpty();
+    }
+
+    boolean isSlowOneRunning() {
+        return running.stream().anyMatch(Command::isSlow);
     }
 
     void failDisconnected() {
