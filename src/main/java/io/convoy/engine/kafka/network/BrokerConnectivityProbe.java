@@ -101,7 +101,11 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                 : observeCluster(destination, newHosts, List.of(), network);
         Connectivity source = sourceCheck.join();
 
-        boolean isMirroring = !isRetiring
+        // The retirement can wait for hours before it stops a broker, and late records must still be copied.
+        boolean isMirroring = (!isRetiring
+                        || position.currentSteps(GeneralStep.RetireNodes.class)
+                                .findAny()
+                                .isPresent())
                 && position.startedSteps(TwoClusterStep.MirrorTopics.class)
                         .findAny()
                         .isPresent()
@@ -110,9 +114,10 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                         .allMatch(server -> server.access() == PortState.OPEN
                                 || server.isUpForPeers().equals(Optional.of(false)));
         Connectivity mirror = isMirroring
-                ? tryRead(() -> stalledMirror.findFaults(nodes, oldHosts, position))
+                ? tryRead(() -> stalledMirror.findFaults(
+                                nodes, listHosts(nodes.source(), nodes.sourceNodes()), position))
                         .map(Connectivity::ofSymptoms)
-                        .orElse(Connectivity.UNKNOWN)
+                        .orElse(isRetiring ? Connectivity.HEALTHY : Connectivity.UNKNOWN)
                 : Connectivity.HEALTHY;
         return source.plus(target).plus(mirror);
     }
