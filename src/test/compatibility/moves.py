@@ -199,9 +199,10 @@ def move(build, work, clusters, seconds):
 
         def has_arrived(run):
             arrived = run["kind"] in FIXTURE_STOPS[run["cluster"]] and run["remembers"]
-            if arrived and run["cluster"] == "orders" and server.has_table("cassandra_lease"):
-                # The stream throughput is lowered in a later poll.
-                arrived = bool(server.query("select from cassandra_lease"))
+            # Throttles are set in a later poll.
+            leases = {"orders": "cassandra_lease", "payments": "kafka_throttle"}.get(run["cluster"])
+            if arrived and leases and server.has_table(leases):
+                arrived = bool(server.query(f"select from {leases}"))
             if run["state"] == "SUCCEEDED" and not FIXTURE_STOPS[run["cluster"]]:
                 arrived = True
                 start_repair(server, run["cluster"])
