@@ -24,10 +24,20 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
         return readAllRows().values();
     }
 
-    /** Lists the clusters that a run or an operator has frozen. */
+    /** Returns whether a node may still have Convoy's guardrails. One that missed the end of a freeze keeps them. */
+    boolean hasGuardedNodes(ClusterName cluster) {
+        return !getEntityManager()
+                .createNativeQuery("select 1 from guard_original where cluster = :cluster limit 1")
+                .setParameter("cluster", cluster.value())
+                .getResultList()
+                .isEmpty();
+    }
+
+    /** Lists the clusters that a run or an operator has frozen, or that still have guarded nodes. */
     List<ClusterName> listFrozenClusters() {
         List<?> names = getEntityManager()
-                .createNativeQuery("select cluster from schema_freeze union select cluster from operator_freeze")
+                .createNativeQuery("select cluster from schema_freeze union select cluster from operator_freeze"
+                        + " union select cluster from guard_original")
                 .getResultList();
         return names.stream().map(name -> new ClusterName((String) name)).toList();
     }

@@ -29,6 +29,7 @@ public class SchemaPermissions {
     public static final String CHANGE_TOKEN_SQL = """
             concat((select xmin from schema_freeze where cluster = polled.cluster), '/',
                    (select xmin from operator_freeze where cluster = polled.cluster), '/',
+                   exists (select from guard_original where cluster = polled.cluster), '/',
                    (select string_agg(concat_ws(' ', id, replace(state, 'WAITING', 'RUNNING'), step, direction, plan_digest,
                         (select count(*) from step_attempt where step_attempt.run = run.id),
                         (select sum(hashtextextended(name || xmin::text, 0)) from run_note where run_note.run = run.id)), ',' order by id)
@@ -66,7 +67,11 @@ public class SchemaPermissions {
         String reasons =
                 Stream.concat(runReason.stream(), operatorReason.stream()).collect(Collectors.joining(". "));
         if (reasons.isEmpty()) {
-            return SchemaPermission.ALLOWED;
+            return freezes.hasGuardedNodes(cluster)
+                    ? SchemaPermission.refused(
+                            "A node was unreachable at the end of a schema freeze, and may still refuse drops",
+                            config.retryAfter())
+                    : SchemaPermission.ALLOWED;
         }
         return restriction
                 .flatMap(RunRestrictions.Restriction::nextGap)

@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -275,8 +276,11 @@ class SchemaFreezeTest {
         assertThat(originals.listClustersWithLeftovers()).contains(name);
 
         guard.markUp("127.67.0.2");
+        assertThat(permissions.readPermissions(Set.of(name)).apply(name).reason())
+                .contains("may still refuse drops");
         freezeReconciler.restoreLeftoverNodes(cluster);
 
+        assertThat(permissions.permissionFor(name).allowed()).isTrue();
         assertThat(guard.readSetting(name, "127.67.0.2")).isEqualTo("true");
         assertThat(originals.listClustersWithLeftovers()).doesNotContain(name);
     }

@@ -100,12 +100,16 @@ public final class InMemorySchemaTables {
         originals.values().removeIf(setting -> !nodes.contains(setting.node()));
     }
 
-    static final class Freezes {
+    final class Freezes {
 
         private Optional<SchemaFreeze> freeze = Optional.empty();
 
         Optional<SchemaFreeze> findByCluster(ClusterName cluster) {
             return freeze;
+        }
+
+        boolean hasGuardedNodes(ClusterName cluster) {
+            return !originals.isEmpty();
         }
 
         List<SchemaFreeze> listFreezes() {
