@@ -1,6 +1,7 @@
 package io.convoy.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.KafkaWitnessReport;
@@ -10,6 +11,7 @@ import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.nodes.ZooKeeperLayout;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,15 +78,24 @@ class KafkaStrategiesIT {
         try (PairWitness witness = PairWitness.start(BEFORE, 20)) {
             List<PairWitness.TopicContents> topics = new ArrayList<>();
             Runnable leave = () -> {
-                witness.stopFirstConsumer();
+                witness.stopConsumersOf(BEFORE);
                 topics.add(witness.readTopic(BEFORE));
+            };
+            // Without a backlog, the drain would end at its first poll, before Convoy can be killed in it.
+            Runnable switchWithBacklog = () -> {
+                witness.stopFirstConsumer();
+                long written = witness.acknowledgedCount();
+                await().atMost(Duration.ofMinutes(1)).until(() -> witness.acknowledgedCount() > written + 20);
+                witness.switchProducerTo(AFTER);
             };
 
             Set<String> killed = move(Map.of(
                     "consumers-read-both",
                     () -> witness.addConsumer(AFTER),
                     "switch-producers",
-                    () -> witness.switchProducerTo(AFTER),
+                    switchWithBacklog,
+                    "drain-old",
+                    () -> witness.addConsumer(BEFORE),
                     "point-of-no-return",
                     leave));
 
