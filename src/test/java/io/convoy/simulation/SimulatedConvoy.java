@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -257,6 +258,15 @@ public final class SimulatedConvoy {
             VirtualTime.after(SERVERS_OBSERVATION_INTERVAL, this::observe);
         }
         observe();
+    }
+
+    /** The server observes a resting run every minute. To save processor time, the simulation does so only while the condition holds. */
+    public void observeEveryMinuteWhile(BooleanSupplier condition) {
+        VirtualTime.every(SERVERS_OBSERVATION_INTERVAL, () -> {
+            if (!isBeingPolled && condition.getAsBoolean()) {
+                observe();
+            }
+        });
     }
 
     private void observe() {

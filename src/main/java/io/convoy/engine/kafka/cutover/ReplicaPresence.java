@@ -29,15 +29,20 @@ final class ReplicaPresence implements RequestLog.ReplicaHistory {
     @Override
     public boolean hadReplicasSince(String node, Instant since) {
         if (lastSeen.isEmpty()) {
-            Set<Integer> holders = sampler.listReplicaHolders(context.cluster());
-            lastSeen = RefilledBrokers.record(
-                            context,
-                            oldBrokers.stream()
-                                    .map(PlannedBroker::id)
-                                    .filter(holders::contains)
-                                    .toList())
-                    .byNode(oldBrokers);
+            read();
         }
         return lastSeen.getOrDefault(node, Instant.EPOCH).isAfter(since);
+    }
+
+    /** Adds the old brokers that have replicas now to the run's notes. */
+    void read() {
+        Set<Integer> holders = sampler.listReplicaHolders(context.cluster());
+        lastSeen = RefilledBrokers.record(
+                        context,
+                        oldBrokers.stream()
+                                .map(PlannedBroker::id)
+                                .filter(holders::contains)
+                                .toList())
+                .byNode(oldBrokers);
     }
 }

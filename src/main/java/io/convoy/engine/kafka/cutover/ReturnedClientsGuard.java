@@ -81,7 +81,8 @@ public class ReturnedClientsGuard implements DeletionGuard {
                                 + " cannot connect after their next restart"));
     }
 
-    private static Optional<LeaveClients> findCutover(Step step, Position position) {
+    /** Returns the completed cutover of the brokers that a forward step retires. */
+    static Optional<LeaveClients> findCutover(Step step, Position position) {
         return step instanceof RetireNodes retirement && position.direction() == Direction.FORWARD
                 ? position.completedSteps(LeaveClients.class)
                         .filter(cutover -> cutover.brokers().stream().anyMatch(broker -> retirement.nodes().stream()

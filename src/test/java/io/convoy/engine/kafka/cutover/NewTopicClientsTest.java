@@ -60,6 +60,23 @@ class NewTopicClientsTest {
     }
 
     @Test
+    void aTopicThatWasDeletedWhileTheRunRestedExplainsOnlyTheRequestsOfItsTime() {
+        clients.pollBeyondQuietTime();
+        clients.replicaHolders.add(1);
+        clients.rest(Duration.ofHours(4));
+        clients.counters.put("shop", false);
+        clients.replicaHolders.remove(1);
+        clients.rest(Duration.ofMinutes(55));
+
+        assertThat(clients.checkBeforeRetirement()).isEmpty();
+
+        clients.rest(Duration.ofHours(2));
+        assertThat(ScriptedClients.listObjectionNames(
+                        clients.checkBeforeRetirement().orElseThrow()))
+                .containsExactly("client:shop");
+    }
+
+    @Test
     void aStoppedProducerIsNotReportedWhenOneOfItsTopicsIsDeleted() {
         clients.producers.put("7", 500L);
         assertThat(clients.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);

@@ -160,6 +160,15 @@ final class ScriptedClients implements ClientSampler {
         return new LeaveClientsHandler(this).advance(step, context(confirmation));
     }
 
+    /** Lets time pass before the retirement, and calls the watcher once a minute, as the engine does while a run rests. */
+    void rest(Duration duration) {
+        Position position = new Position(plan, indexOf(RetireNodes.class), Direction.FORWARD);
+        for (long minute = 0; minute < duration.toMinutes(); minute++) {
+            advanceTime(Duration.ofMinutes(1));
+            new RefilledBrokersWatcher(this).watch(position, context(Optional.empty()));
+        }
+    }
+
     /** Checks the guards as the engine does before it polls the step that stops the old brokers. */
     Optional<Outcome> checkBeforeRetirement() {
         int index = indexOf(RetireNodes.class);

@@ -76,6 +76,7 @@ final class BusyKafkaWorld implements LongMoveWorld {
 
     private int createdTopics;
     private boolean hasMoveBegun;
+    private boolean hasCutoverBegun;
     private boolean wereOldBrokersEmptyAtTheLastGate;
 
     BusyKafkaWorld(int brokers, int partitions, ByteSize meanPartitionSize, long seed) {
@@ -244,6 +245,7 @@ final class BusyKafkaWorld implements LongMoveWorld {
                 position.currentSteps(PointOfNoReturn.class).findAny().isPresent() && !hasReplicasOnOldBrokers();
         assertThat(kafka.hasController()).as("the quorum has a majority").isTrue();
         hasMoveBegun = position.startedSteps(MovePartitions.class).findAny().isPresent();
+        hasCutoverBegun = position.startedSteps(LeaveClients.class).findAny().isPresent();
         assertThat(beans.get(RunStore.class)
                         .findActiveRun(cluster.name())
                         .map(run -> run.state().reason())
@@ -269,7 +271,9 @@ final class BusyKafkaWorld implements LongMoveWorld {
 
     /** Runs the move, checks the cluster afterwards, and prints the figures. */
     MoveFigures move(String window) {
-        MoveFigures figures = new LongMove(beans, this, window).run();
+        LongMove move = new LongMove(beans, this, window);
+        move.convoy().observeEveryMinuteWhile(() -> hasCutoverBegun);
+        MoveFigures figures = move.run();
         double copiedPerData = kafka.replication.copiedBytes / bytesToMove;
         System.out.printf(
                 "%s moved, copied / data %.3f, %s%n", new ByteSize((long) bytesToMove), copiedPerData, figures);

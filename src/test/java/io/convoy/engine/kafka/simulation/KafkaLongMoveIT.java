@@ -35,6 +35,15 @@ class KafkaLongMoveIT {
         assertThat(figures.workingTimePerEstimate()).isBetween(0.8, 1.25);
     }
 
+    /** With these seeds, an old broker loses its last replica in the hour before the retirement's window opens. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 5})
+    void noClientOfADeletedTopicIsReported(long seed) {
+        new BusyKafkaWorld(30, 200, ByteSize.parse("200MiB"), seed)
+                .withOrdinaryLife(Duration.ofDays(7).dividedBy(60))
+                .move("{name: nights, from: \"22:00\", to: \"01:00\"}");
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void theReferenceClusterMovesWithAnswersOnly(long seed) {
