@@ -169,7 +169,22 @@ public record AssignmentDecision(
                 && !Set.copyOf(partition.reportedReplicas().assigned()).equals(brokersOf(observed, partition))
                 && !isReturning(partition)
                 && !isOnTheWay(partition, from, to, lostBrokers)
-                && !(isReversed && isOnTheWay(partition, to, from, lostBrokers));
+                && !(isReversed && isOnTheWay(partition, to, from, lostBrokers))
+                && !(isReversed && hasCancelledCopies(partition, lostBrokers));
+    }
+
+    /**
+     * A rollback cancels the move's copies. If an old broker is lost, that leaves too few replicas until another one has
+     * replaced it. An operator who drops only new replicas at that time looks the same, and keeps the higher factor.
+     */
+    private boolean hasCancelledCopies(PartitionState partition, Set<BrokerId> lostBrokers) {
+        Set<BrokerId> oldReplicas = new HashSet<>(brokersOf(observed, partition));
+        boolean hadBothSides = oldReplicas.removeAll(brokersOf(from, partition)) && !oldReplicas.isEmpty();
+        oldReplicas.removeAll(lostBrokers);
+        List<BrokerId> existing = partition.reportedReplicas().existing();
+        return hadBothSides
+                && existing.containsAll(oldReplicas)
+                && existing.size() < findReplicationFactor(partition.id()).orElse(0);
     }
 
     /** A failed leader trial restores the original replicas. Kafka keeps the others until all of those are in sync. */

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A topic is recreated, or its replicas are changed, after its target replicas have been chosen. */
 class ChangedReplicasTest {
@@ -127,6 +129,24 @@ class ChangedReplicasTest {
         assertThat(reduced.findShrinkingPartitions()).containsExactly(ORDERS);
         assertThat(restored.findShrinkingPartitions()).isEmpty();
         assertThat(restored.decision().to().findReplicas(ORDERS).orElseThrow()).hasSize(3);
+    }
+
+    /** Broker 4 replaces broker 2, which the partition may still list. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRollbackThatCancelsACopyBesideALostBrokerKeepsTheReplicationFactor(boolean listsLostBroker) {
+        AssignmentDecision decision = new AssignmentDecision(
+                new Assignment(Map.of(ORDERS, brokerIds(11, 12, 13))),
+                new Assignment(Map.of(ORDERS, brokerIds(3, 1, 4))),
+                new Assignment(Map.of(ORDERS, listsLostBroker ? brokerIds(11, 1, 3, 2) : brokerIds(11, 1, 3))),
+                Map.of(),
+                true);
+        Set<BrokerId> lost = Set.of(new BrokerId(2));
+
+        assertThat(decision.isOutdatedFor(orders(3, 1), lost)).isFalse();
+        assertThat(decision.isOutdatedFor(orders(3), lost))
+                .as("after an old replica was dropped")
+                .isTrue();
     }
 
     /** Plans and executes the move of a partition, and returns its final replicas. */
