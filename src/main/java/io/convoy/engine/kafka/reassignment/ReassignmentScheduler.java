@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -130,11 +131,21 @@ public final class ReassignmentScheduler {
                         .sum();
     }
 
-    /** Lists the partitions of applications whose copies may both start and end soon, taking turns between the queues. */
+    /** Lists the partitions of applications whose copies may both start and end soon. Every sender gets its share of the limit. */
     public List<PartitionId> listUpcoming(int limit) {
-        List<List<PartitionId>> byDepth = new ArrayList<>();
-        queuesBySender.values().forEach(queue -> queue.collectQuickCopies(byDepth));
-        return byDepth.stream().flatMap(List::stream).limit(limit).toList();
+        return interleave(queuesBySender.values().stream()
+                        .map(SenderQueue::listQuickCopies)
+                        .toList())
+                .limit(limit)
+                .toList();
+    }
+
+    /** Returns the first element of each list, then the second of each, and so on. */
+    private static Stream<PartitionId> interleave(List<List<PartitionId>> lists) {
+        int longest = lists.stream().mapToInt(List::size).max().orElse(0);
+        return IntStream.range(0, longest).boxed().flatMap(index -> lists.stream()
+                .filter(list -> index < list.size())
+                .map(list -> list.get(index)));
     }
 
     /** Returns whether the partition needs a first copy that the cluster does not show yet. */
@@ -265,21 +276,27 @@ public final class ReassignmentScheduler {
                     .map(this::removeFirstFor);
         }
 
-        void collectQuickCopies(List<List<PartitionId>> byDepth) {
-            for (Deque<QueuedTransition> queue : queuesByReceivers.values()) {
-                long totalBytes = 0;
-                int depth = 0;
-                for (QueuedTransition next : queue) {
-                    totalBytes += next.transition().current().size().bytes();
-                    if (totalBytes >= QUICK_COPY_BYTES) {
-                        break;
-                    }
-                    if (depth == byDepth.size()) {
-                        byDepth.add(new ArrayList<>());
-                    }
-                    byDepth.get(depth++).add(next.transition().id());
+        /** Takes turns between the receivers, beginning with the partition that is due first. */
+        List<PartitionId> listQuickCopies() {
+            return interleave(queuesByReceivers.values().stream()
+                            .sorted(Comparator.comparingInt(
+                                    queue -> queue.element().position()))
+                            .map(SenderQueue::listQuickHead)
+                            .toList())
+                    .toList();
+        }
+
+        private static List<PartitionId> listQuickHead(Deque<QueuedTransition> queue) {
+            List<PartitionId> quick = new ArrayList<>();
+            long totalBytes = 0;
+            for (QueuedTransition next : queue) {
+                totalBytes += next.transition().current().size().bytes();
+                if (totalBytes >= QUICK_COPY_BYTES) {
+                    break;
                 }
+                quick.add(next.transition().id());
             }
+            return quick;
         }
 
         private PartitionTransition removeFirstFor(List<BrokerId> receivers) {

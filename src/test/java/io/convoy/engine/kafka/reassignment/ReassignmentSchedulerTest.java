@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.reassignment;
 
 import static io.convoy.engine.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
+import static io.convoy.engine.kafka.reassignment.ReassignmentFixtures.brokersWithoutRacks;
 import static io.convoy.engine.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static io.convoy.engine.kafka.reassignment.ReassignmentFixtures.healthyTopic;
 import static io.convoy.engine.kafka.reassignment.ReassignmentFixtures.initialRequest;
@@ -69,6 +70,19 @@ class ReassignmentSchedulerTest {
 
         assertThat(scheduler.startedPartitions()).hasSizeBetween(9, 18).allMatch(id -> id.topic()
                 .equals("topic4"));
+    }
+
+    /** A partition starts only after it was listed, so a sender without one would be idle. */
+    @Test
+    void aShortListOfUpcomingPartitionsServesEverySender() {
+        List<PartitionState> partitions = healthyTopic("first", 9, "1MiB", 1, 2, 3);
+        partitions.addAll(healthyTopic("second", 9, "1MiB", 2, 3, 1));
+        partitions.addAll(healthyTopic("third", 9, "1MiB", 3, 1, 2));
+        SourceAndDestination sides = new SourceAndDestination(brokersWithoutRacks(1, 3), brokersWithoutRacks(11, 6));
+
+        List<PartitionId> upcoming = new ReassignmentScheduler(plan(initialRequest(partitions, sides))).listUpcoming(3);
+
+        assertThat(upcoming).extracting(PartitionId::topic).containsExactlyInAnyOrder("first", "second", "third");
     }
 
     @Test
