@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.simulation.MoveFigures;
 import io.convoy.simulation.OnVirtualTime;
-import java.util.Collections;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,7 +72,7 @@ class CassandraLongMoveIT {
                 new BusyCassandraWorld(shape, shape.toCluster(), new InitialData(1_500, true, true), 1)) {
             world.life.begin();
             MoveFigures figures = world.move("{name: nights, from: \"22:00\", to: \"01:00\"}");
-            double passes = Collections.max(world.simulated.repairs.bytesCompared.values()) / world.measureData();
+            double passes = world.simulated.repairs.countPasses(world.measureData());
             System.out.printf("%s%n  %s, passes %.2f%n", figures, world.life.events, passes);
 
             assertThat(passes).isLessThanOrEqualTo(2.2);

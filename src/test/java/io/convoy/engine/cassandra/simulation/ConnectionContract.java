@@ -26,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.management.ObjectName;
 import org.assertj.core.api.SoftAssertions;
 
 /**
@@ -60,6 +61,7 @@ public final class ConnectionContract {
         verifyPlacement(ranges);
         softly.assertThat(previewAll(ranges))
                 .containsPattern("(?m)^contract\\.t - \\d+ ranges, .*\\n.*\\(-?\\d+,-?\\d+]");
+        verifyPulls(ranges);
         ring.peersIn(target).forEach(peer -> verifyRebuild(peer.address(), ranges));
         softly.assertThat(previewAll(ranges))
                 .contains("Previewed data was in sync")
@@ -94,6 +96,58 @@ public final class ConnectionContract {
                                 .map(Server::toString)
                                 .toList())
                         .containsExactlyInAnyOrderElementsOf(owned.replicas()));
+    }
+
+    /** Only one new replica of each range pulls, so that the rebuild still has something to copy. */
+    private void verifyPulls(List<OwnedRange> ranges) {
+        pullAll(ranges, source, target);
+        softly.assertThat(countNewNodesWithFiles()).as("a pull sends nothing").isZero();
+        pullAll(ranges, target, source);
+        softly.assertThat(countNewNodesWithFiles())
+                .as("a pull writes an SSTable on its coordinator only")
+                .isEqualTo(1);
+        OwnedRange owned = ranges.stream()
+                .filter(each -> each.replicas().contains(newNode))
+                .findFirst()
+                .orElseThrow();
+        ring.peersIn(source).stream()
+                .filter(peer -> !owned.replicas().contains(peer.address()))
+                .forEach(peer -> softly.assertThat(pull(newNode, peer.address(), List.of(owned.range())))
+                        .startsWith("FAILED"));
+    }
+
+    private void pullAll(List<OwnedRange> ranges, String receivers, String senders) {
+        groupByFirstReplica(ranges.stream(), receivers).forEach((receiver, own) -> {
+            Stream<OwnedRange> owned = ranges.stream().filter(each -> own.contains(each.range()));
+            groupByFirstReplica(owned, senders)
+                    .forEach((sender, shared) ->
+                            softly.assertThat(pull(receiver, sender, shared)).startsWith("COMPLETED"));
+        });
+    }
+
+    private List<String> pull(String receiver, String sender, List<TokenRange> ranges) {
+        NodeCapabilities node = connections.capabilities(receiver);
+        String arguments = ranges.stream().map(TokenRange::toRepairArgument).collect(Collectors.joining(","));
+        int command = node.startRepair(
+                KEYSPACE,
+                Map.of(
+                        "parallelism", "parallel",
+                        "incremental", "false",
+                        "pullRepair", "true",
+                        "hosts", receiver + "," + sender,
+                        "ranges", arguments));
+        await.accept(() -> !Collections.disjoint(node.readRepairStatus(command), List.of("COMPLETED", "FAILED")));
+        return node.readRepairStatus(command);
+    }
+
+    private long countNewNodesWithFiles() {
+        ObjectName files = StorageService.toObjectName(
+                "org.apache.cassandra.metrics:type=Table,keyspace=contract,scope=t,name=LiveSSTableCount");
+        return ring.peersIn(target).stream()
+                .map(peer ->
+                        (Number) connections.jmxNode(peer.address()).call(beans -> beans.getAttribute(files, "Value")))
+                .filter(count -> count.longValue() > 0)
+                .count();
     }
 
     private void verifyRebuild(String address, List<OwnedRange> ranges) {

@@ -7,7 +7,6 @@ import io.convoy.migration.execution.store.AmendmentStore;
 import io.convoy.simulation.LongMove;
 import io.convoy.simulation.MoveFigures;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 
@@ -29,7 +28,7 @@ final class MoveAims {
             SimulatedCluster cluster = world.simulated;
             double streamed =
                     cluster.streams.bytesSent / world.measureData() / ClusterShape.REPLICAS / shape.datacenters();
-            double passes = Collections.max(cluster.repairs.bytesCompared.values()) / world.measureData();
+            double passes = cluster.repairs.countPasses(world.measureData());
             System.out.printf(
                     "seed %d: %s%n  %s, %d drops, longest wait %d min, streamed %.3f, passes %.2f%n",
                     seed,

@@ -4,12 +4,12 @@ import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,23 +23,26 @@ final class Repairs {
     /** The time that a node needs for each table of each session, whatever its size. */
     private static final double SECONDS_PER_TREE = 0.01;
 
-    /** The time from the end of a preview until Convoy has started the next, at the simulated round trip. */
-    private static final double SECONDS_TO_NOTICE = 1.5;
+    /** On a coarse clock, a command's end is noticed up to a twentieth of its time late, so that one poll sees many. */
+    private static final int LATENESS_DIVISOR = 20;
 
     /** This was measured on a small real ring. */
     private static final Duration PAXOS_REPAIR_TIME = Duration.ofSeconds(10);
 
+    private static final double STREAMED_BYTES_PER_ROW = 16 << 10;
     private static final int OVERLOAD_FACTOR = 16;
     private static final int LEAVES_PER_RANGE = 1 << 15;
     private static final int PRINTED_RANGES = 30;
 
-    /** For each datacenter, the bytes of one copy of the data that previews have covered. */
-    final Map<String, Double> bytesCompared = new TreeMap<>();
+    /** For each datacenter, the bytes that its nodes have validated as the receivers of repairs, even if a stream then failed. */
+    private final Map<String, Double> bytesValidated = new TreeMap<>();
+
+    double bytesStreamed;
 
     /** Until when the nodes are so busy that they build their trees slowly. */
     Instant overloadedUntil = Instant.MIN;
 
-    /** When a repair last streamed a row. */
+    /** When a repair last streamed data. */
     Instant streamedAt = Instant.MIN;
 
     /** Whether a repair has exchanged data between the staying datacenter and another. */
@@ -49,7 +52,47 @@ final class Repairs {
     private final ServerRing ring;
     private final List<Command> running = new ArrayList<>();
 
-    private record Command(Server coordinator, int number, String keyspace, Set<Server> participants, boolean isSlow) {}
+    /** What one replica streams to another, because their trees differ. */
+    private record Transfer(Server sender, Server receiver, List<Span> spans, List<SampleRow> rows, double bytes) {}
+
+    private static final class Command {
+        final RepairRequest request;
+        final int number;
+        final List<Table> tables;
+        final Map<List<Server>, List<Span>> sessions;
+        final Instant startedAt = VirtualTime.now();
+        final List<Transfer> transfers = new ArrayList<>();
+        boolean isSlow;
+
+        /** Until the trees are built, this leaves out the wait for other streams. */
+        Instant endsAt = Instant.MAX;
+
+        Command(RepairRequest request) {
+            this.request = request;
+            this.number = request.coordinator().repairs.size() + 1;
+            this.tables = request.listTables();
+            this.sessions = request.groupSessions();
+        }
+
+        double measure(List<Span> spans) {
+            return request.isSet("paxosOnly")
+                    ? 0
+                    : tables.stream().mapToDouble(Table::bytes).sum()
+                            * spans.stream().mapToDouble(Span::share).sum();
+        }
+
+        List<Server> listReceivers(List<Server> replicas) {
+            return request.isSet("pullRepair") ? List.of(request.coordinator()) : replicas;
+        }
+
+        boolean isPreview() {
+            return "ALL".equals(request.options().get("previewKind"));
+        }
+
+        void report(String... status) {
+            request.coordinator().repairs.put(number, List.of(status));
+        }
+    }
 
     Repairs(SimulatedCluster cluster, ServerRing ring) {
         this.cluster = cluster;
@@ -57,125 +100,140 @@ final class Repairs {
     }
 
     int start(Server coordinator, String keyspace, Map<?, ?> options) {
-        List<Span> spans = Span.parseAll(String.valueOf(options.get("ranges")));
-        List<String> datacenters =
-                List.of(String.valueOf(options.get("dataCenters")).split(","));
-        List<String> names =
-                List.of(String.valueOf(options.get("columnFamilies")).split(","));
-        List<Table> tables = ring.listTables(keyspace).stream()
-                .filter(table -> !options.containsKey("columnFamilies") || names.contains(table.name()))
-                .toList();
-        boolean isPaxosOnly = options.containsKey("paxosOnly");
-        double bytes =
-                isPaxosOnly ? 0 : tables.stream().mapToDouble(Table::bytes).sum();
-        Map<Set<Server>, Double> sessions = new LinkedHashMap<>();
-        spans.forEach(span -> sessions.merge(
-                Set.copyOf(ring.listReplicas(keyspace, span.right(), datacenters)), span.share(), Double::sum));
-        Command command = new Command(
-                coordinator,
-                coordinator.repairs.size() + 1,
-                keyspace,
-                sessions.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet()),
-                VirtualTime.now().isBefore(overloadedUntil));
-        if (!ring.areConnected(command.participants())
-                || sessions.keySet().stream().anyMatch(replicas -> !replicas.contains(coordinator))
-                || (options.containsKey("columnFamilies") && tables.size() < names.size())) {
-            coordinator.repairs.put(
-                    command.number(), List.of("FAILED", "A replica is down, or a range or table is unknown"));
-            return command.number();
-        }
-        if (!isPaxosOnly
-                && "NONE".equals(options.get("previewKind"))
-                && spans.stream()
-                        .flatMap(span -> cluster.rows.listIn(keyspace, span))
-                        .anyMatch(row -> row.failsRepairs)) {
-            coordinator.repairs.put(command.number(), List.of("FAILED", "Stream failed"));
-            return command.number();
-        }
-        coordinator.repairs.put(command.number(), List.of("IN_PROGRESS"));
-        running.add(command);
-        cluster.startedWorkAt = VirtualTime.now();
-        boolean isPreview = "ALL".equals(options.get("previewKind"));
-        hasMixedStayingData |=
-                !isPreview && bytes > 0 && datacenters.size() > 1 && datacenters.contains(Server.STAYING_DATACENTER);
-        double weight = isPreview
-                        && bytes > 0
-                        && keyspace.startsWith("data")
-                        && !tables.stream().allMatch(Table::hasTransactions)
-                ? 100.0 / cluster.shape.comparedPercent()
-                : 1;
-        Instant end = queueValidations(sessions, weight * bytes, weight * tables.size())
-                .plus(isPaxosOnly ? PAXOS_REPAIR_TIME : Duration.ZERO);
-        cluster.completeAt(weight > 1 ? coarsen(end, weight) : end, () -> {
-            if (running.remove(command)) {
+        RepairRequest request = new RepairRequest(ring, coordinator, keyspace, options);
+        request.requireValidOptions();
+        Command command = new Command(request);
+        command.sessions.entrySet().stream()
+                .flatMap(session -> request.findFailure(session.getKey(), session.getValue()).stream())
+                .findFirst()
+                .ifPresentOrElse(reason -> command.report("FAILED", reason), () -> validate(command));
+        return command.number;
+    }
 
-                coordinator.repairs.put(
-                        command.number(),
-                        List.of(
-                                "COMPLETED",
-                                isPaxosOnly
-                                        ? "Repair completed successfully"
-                                        : compare(keyspace, tables, spans, datacenters, isPreview)));
-                if (isPreview) {
-                    double covered = weight
-                            * bytes
-                            * spans.stream().mapToDouble(Span::share).sum();
-                    datacenters.forEach(datacenter -> bytesCompared.merge(datacenter, covered, Double::sum));
+    private void validate(Command command) {
+        boolean isPaxosOnly = command.request.isSet("paxosOnly");
+        if (!isPaxosOnly && !command.isPreview()) {
+            command.sessions.forEach((replicas, spans) -> compareTrees(command, replicas, spans));
+        }
+        command.isSlow = command.startedAt.isBefore(overloadedUntil);
+        command.report("IN_PROGRESS");
+        running.add(command);
+        cluster.startedWorkAt = command.startedAt;
+        Instant validatedAt = queueValidations(command).plus(isPaxosOnly ? PAXOS_REPAIR_TIME : Duration.ZERO);
+        command.endsAt = validatedAt.plusMillis(
+                command.transfers.stream().mapToLong(this::measureMillis).max().orElse(0));
+        continueAt(validatedAt, command, () -> stream(command));
+    }
+
+    /** The trees are those of the command's start, because no later write is sure to be in them. */
+    private void compareTrees(Command command, List<Server> replicas, List<Span> spans) {
+        cluster.rows.flush(replicas, command.tables);
+        List<SampleRow> rows = spans.stream()
+                .flatMap(span -> cluster.rows.listIn(command.request.keyspace(), span))
+                .filter(row -> command.tables.contains(row.table))
+                .toList();
+        for (Server receiver : command.listReceivers(replicas)) {
+            for (Server sender : replicas) {
+                if (!sender.equals(receiver)) {
+                    hasMixedStayingData |= sender.isStaying() != receiver.isStaying() && command.measure(spans) > 0;
+                    List<SampleRow> differing = rows.stream()
+                            .filter(row -> row.differsAmong(List.of(sender, receiver)))
+                            .toList();
+                    double bytes = differing.size() * STREAMED_BYTES_PER_ROW;
+                    command.transfers.add(new Transfer(sender, receiver, spans, differing, bytes));
                 }
             }
-        });
-        return command.number();
+        }
     }
 
-    /** Adds the time of the omitted previews' polls. */
-    private Instant coarsen(Instant end, double weight) {
-        return cluster.coarsen(end.plusSeconds(Math.round((weight - 1) * SECONDS_TO_NOTICE)));
-    }
-
-    private Instant queueValidations(Map<Set<Server>, Double> sessions, double bytes, double tables) {
-        Instant prepared = VirtualTime.now().plus(ClusterShape.ROUND_TRIP);
+    private Instant queueValidations(Command command) {
+        Instant prepared = command.startedAt.plus(ClusterShape.ROUND_TRIP);
         Instant end = prepared;
-        double rate = VALIDATION_BYTES_PER_SECOND / (prepared.isBefore(overloadedUntil) ? OVERLOAD_FACTOR : 1);
-        for (Map.Entry<Set<Server>, Double> session : sessions.entrySet()) {
-            long millis = (long) (1e3 * (session.getValue() * bytes / rate + tables * SECONDS_PER_TREE));
+        double rate = VALIDATION_BYTES_PER_SECOND / (command.isSlow ? OVERLOAD_FACTOR : 1);
+        for (Map.Entry<List<Server>, List<Span>> session : command.sessions.entrySet()) {
+            double seconds = command.measure(session.getValue()) / rate + command.tables.size() * SECONDS_PER_TREE;
             for (Server server : session.getKey()) {
-                server.validatesUntil = Collections.max(List.of(prepared, server.validatesUntil))
-                        .plusMillis(millis);
-                end = Collections.max(List.of(end, server.validatesUntil));
+                server.validatesUntil = max(prepared, server.validatesUntil).plusMillis((long) (1e3 * seconds));
+                end = max(end, server.validatesUntil);
             }
         }
         return end.plus(ClusterShape.ROUND_TRIP.multipliedBy(2));
     }
 
-    private String compare(
-            String keyspace, List<Table> tables, List<Span> spans, List<String> datacenters, boolean isPreview) {
-        Map<String, List<Span>> leaves = new TreeMap<>();
-        List<Table> written = tables.stream().filter(table -> table.bytes() > 0).toList();
-        double writesInFlight = cluster.countWritesInFlight(
-                written.stream().mapToDouble(Table::bytes).sum());
-        for (Span span : spans) {
-            List<Server> replicas = ring.listReplicas(keyspace, span.right(), datacenters);
-            long width = Math.max(1, Long.divideUnsigned(span.right() - span.left(), LEAVES_PER_RANGE));
-            for (SampleRow row : cluster.rows
-                    .listIn(keyspace, span)
-                    .filter(each -> tables.contains(each.table) && each.differsAmong(replicas))
-                    .toList()) {
-                if (!isPreview) {
-                    cluster.rows.repair(row, replicas);
-                    streamedAt = VirtualTime.now();
-                } else if (!row.table.hasCounters()) {
-                    leaves.computeIfAbsent(row.table.name(), key -> new ArrayList<>())
-                            .add(new Span(row.token - width, row.token));
-                }
+    /** A sender streams what its files hold now, including a tombstone that its tree has ignored. */
+    private void stream(Command command) {
+        command.sessions.forEach((replicas, spans) -> command.listReceivers(replicas)
+                .forEach(receiver -> bytesValidated.merge(receiver.datacenter, command.measure(spans), Double::sum)));
+        if (command.transfers.stream().flatMap(each -> each.rows().stream()).anyMatch(row -> row.failsRepairs)) {
+            fail(command::equals, "Stream failed");
+            return;
+        }
+        List<Runnable> arrivals = new ArrayList<>();
+        command.endsAt = VirtualTime.now();
+        for (Transfer transfer : command.transfers) {
+            Server sender = transfer.sender();
+            for (SampleRow row : transfer.rows()) {
+                Cell cell = row.readOn(sender);
+                arrivals.add(() -> cluster.rows.receive(row, transfer.receiver(), cell));
             }
-            // A write that is still crossing the link when the trees are built makes its leaf differ.
-            for (double left = writesInFlight * span.share(); left > ring.random.nextDouble(); left--) {
-                long start = span.left() + width * ring.random.nextInt(LEAVES_PER_RANGE);
-                leaves.computeIfAbsent(ring.pick(written).name(), key -> new ArrayList<>())
-                        .add(new Span(start, start + width));
+            if (transfer.bytes() >= STREAMED_BYTES_PER_ROW) {
+                sender.streamsUntil =
+                        max(VirtualTime.now(), sender.streamsUntil).plusMillis(measureMillis(transfer));
+                command.endsAt = max(command.endsAt, sender.streamsUntil);
+                bytesStreamed += transfer.bytes();
+                streamedAt = VirtualTime.now();
+                arrivals.add(() -> streamedAt = VirtualTime.now());
             }
         }
-        return isPreview ? describePreview(keyspace, leaves) : "Repair completed successfully";
+        continueAt(command.endsAt, command, () -> {
+            arrivals.forEach(Runnable::run);
+            running.remove(command);
+            command.report("COMPLETED", command.isPreview() ? preview(command) : "Repair completed successfully");
+        });
+    }
+
+    private long measureMillis(Transfer transfer) {
+        return (long) (1e3 * transfer.bytes() / cluster.streams.rateOfNextSession(transfer.sender()));
+    }
+
+    private void continueAt(Instant time, Command command, Runnable phase) {
+        VirtualTime.schedule(time, () -> {
+            if (running.contains(command)) {
+                phase.run();
+            }
+        });
+    }
+
+    private static Instant max(Instant first, Instant second) {
+        return first.isAfter(second) ? first : second;
+    }
+
+    Optional<Instant> findNextCompletion() {
+        return running.stream()
+                .map(command -> command.endsAt.plusMillis(
+                        cluster.shape.isSampled()
+                                ? command.startedAt.until(command.endsAt, ChronoUnit.MILLIS) / LATENESS_DIVISOR
+                                : 0))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Counts the passes of the datacenter with the most. One pull of the data of each of its replicas is one pass. */
+    double countPasses(double bytesOfOneCopy) {
+        return bytesValidated.values().stream().reduce(0.0, Math::max) / cluster.replicas / bytesOfOneCopy;
+    }
+
+    private String preview(Command command) {
+        Map<String, List<Span>> leaves = new TreeMap<>();
+        command.sessions.forEach((replicas, spans) -> spans.forEach(span -> {
+            long width = Math.max(1, Long.divideUnsigned(span.right() - span.left(), LEAVES_PER_RANGE));
+            cluster.rows
+                    .listIn(command.request.keyspace(), span)
+                    .filter(row -> command.tables.contains(row.table) && row.differsAmong(replicas))
+                    .filter(row -> !row.table.hasCounters())
+                    .forEach(row -> leaves.computeIfAbsent(row.table.name(), key -> new ArrayList<>())
+                            .add(new Span(row.token - width, row.token)));
+        }));
+        return describePreview(command.request.keyspace(), leaves);
     }
 
     private static String describePreview(String keyspace, Map<String, List<Span>> leaves) {
@@ -192,8 +250,8 @@ final class Repairs {
 
     Stream<String> listKeyspacesCoordinatedBy(Server server) {
         return running.stream()
-                .filter(command -> command.coordinator().equals(server))
-                .map(Command::keyspace);
+                .filter(command -> command.request.coordinator().equals(server))
+                .map(command -> command.request.keyspace());
     }
 
     boolean isAnyRunning() {
@@ -201,23 +259,21 @@ final class Repairs {
     }
 
     boolean isSlowOneRunning() {
-        return running.stream().anyMatch(Command::isSlow);
+        return running.stream().anyMatch(command -> command.isSlow);
     }
 
     void failDisconnected() {
-        fail(command -> !ring.areConnected(command.participants()), "An endpoint died");
+        fail(command -> !command.sessions.keySet().stream().allMatch(ring::areConnected), "An endpoint died");
     }
 
     void failCommandsOf(Table dropped) {
         fail(
-                command -> command.keyspace().equals(dropped.keyspace()),
+                command -> command.request.keyspace().equals(dropped.keyspace()),
                 "Table with id " + dropped.id() + " was dropped");
     }
 
     private void fail(Predicate<Command> selection, String reason) {
-        running.stream()
-                .filter(selection)
-                .forEach(command -> command.coordinator().repairs.put(command.number(), List.of("FAILED", reason)));
+        running.stream().filter(selection).forEach(command -> command.report("FAILED", reason));
         running.removeIf(selection);
     }
 }

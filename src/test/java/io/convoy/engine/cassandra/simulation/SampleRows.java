@@ -93,6 +93,25 @@ final class SampleRows {
         }
     }
 
+    /** Stores a streamed version, which survives a power failure even if the node also has it as an unsynced write. */
+    void receive(SampleRow row, Server server, Cell cell) {
+        store(row, server, cell);
+        List<LogEntry> entries = List.copyOf(unsynced);
+        unsynced.clear();
+        for (LogEntry entry : entries) {
+            if (!entry.row().equals(row) || !entry.server().equals(server) || !cell.isNewerThan(entry.before())) {
+                unsynced.add(entry);
+            } else if (entry.after().isNewerThan(cell)) {
+                unsynced.add(new LogEntry(entry.at(), server, row, cell, entry.after()));
+            }
+        }
+    }
+
+    /** Writes memtables to disk, as a validation does first. */
+    void flush(List<Server> servers, List<Table> tables) {
+        unsynced.removeIf(entry -> servers.contains(entry.server()) && tables.contains(entry.row().table));
+    }
+
     /** Applies a mutation, which a power failure loses until the commit log is synced. */
     void apply(SampleRow row, Server server, Cell cell) {
         if (cell.isNewerThan(row.readOn(server))) {

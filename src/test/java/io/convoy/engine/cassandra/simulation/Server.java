@@ -77,6 +77,7 @@ final class Server {
 
     Instant downSince = Instant.MAX;
     Instant validatesUntil = Instant.MIN;
+    Instant streamsUntil = Instant.MIN;
 
     private Optional<Instant> servesSince = Optional.empty();
     private long servedMillis;
@@ -101,6 +102,8 @@ final class Server {
     void forgetMemory() {
         Stream.of(attributes, counters, repairs, requestsBeforeTable).forEach(Map::clear);
         rebuilds.clear();
+        validatesUntil = Instant.MIN;
+        streamsUntil = Instant.MIN;
         mode = mode.equals("LEAVING") ? "NORMAL" : mode;
         startedAt = VirtualTime.now();
         servedMillis = 0;

@@ -139,8 +139,10 @@ public final class SimulatedCluster {
     }
 
     Optional<Instant> findNextCompletion() {
-        Optional<Instant> next =
-                Optional.ofNullable(wasRead && completions.isEmpty() ? VirtualTime.now() : completions.peek());
+        Optional<Instant> next = Stream.concat(
+                        Stream.ofNullable(completions.peek()), repairs.findNextCompletion().stream())
+                .min(Comparator.naturalOrder())
+                .or(() -> Optional.of(VirtualTime.now()).filter(now -> wasRead));
         wasRead = false;
         return Stream.concat(
                         next.stream(),

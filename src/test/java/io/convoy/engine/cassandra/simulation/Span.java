@@ -32,6 +32,12 @@ record Span(long left, long right) {
         return (right - left) / 0x1p64 + (right - left <= 0 ? 1 : 0);
     }
 
+    /** Returns whether one of a ring's tokens divides this range. */
+    boolean crossesAny(NavigableMap<Long, ?> ring) {
+        Long next = ring.higherKey(left);
+        return Long.compareUnsigned((next == null ? ring.firstKey() : next) - left - 1, right - left - 1) < 0;
+    }
+
     <T> Stream<T> select(NavigableMap<Long, T> byToken) {
         Long first = byToken.higherKey(left);
         if (left < right && (first == null || first > right)) {

@@ -225,6 +225,11 @@ final class Streams {
         return bySource.values().stream().flatMap(List::stream);
     }
 
+    /** Returns the bytes a second that a repair's stream gets beside a source's rebuilds. */
+    double rateOfNextSession(Server source) {
+        return rateOf(source) / (1 + bySource.getOrDefault(source, List.of()).size());
+    }
+
     private static double rateOf(Server source) {
         return source.readLimit(LIMIT) * (1 << 20);
     }
