@@ -125,6 +125,7 @@ final class Clients {
         List<String> used = new ArrayList<>(listUsedDatacenters());
         stray.filter(client -> client != StrayClient.IDLE).ifPresent(client -> used.add(StrayClient.DATACENTER));
         ring.members.forEach(server -> server.setClients(used.contains(server.datacenter)));
+        cluster.backlogs.update();
     }
 
     /** Writes at random times. One write in ten times out on its way to the other site. */

@@ -14,13 +14,15 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Hinted handoff with Cassandra's default settings. A hint is addressed to a host id. */
+/** Hinted handoff with Cassandra's default settings. A hint is addressed to a host id, and waits for its whole backlog. */
 final class Hints {
 
-    private static final Duration WINDOW = Duration.ofHours(3);
+    static final String TOTAL = "type=Storage,name=TotalHints";
+    static final String SUCCEEDED = "type=HintsService,name=HintsSucceeded";
+    static final Duration WINDOW = Duration.ofHours(3);
 
     /** Hints are flushed to their files, and dispatched, at this interval. */
-    private static final Duration PERIOD = Duration.ofSeconds(10);
+    static final Duration PERIOD = Duration.ofSeconds(10);
 
     record Hint(Server holder, UUID target, SampleRow row, Cell cell, Instant createdAt) {}
 
@@ -32,8 +34,10 @@ final class Hints {
     private final List<Hint> pending = new ArrayList<>();
     private final ServerRing ring;
     private final SampleRows rows;
+    private final HintBacklogs backlogs;
 
-    Hints(ServerRing ring, SampleRows rows) {
+    Hints(ServerRing ring, SampleRows rows, HintBacklogs backlogs) {
+        this.backlogs = backlogs;
         this.ring = ring;
         this.rows = rows;
     }
@@ -41,26 +45,35 @@ final class Hints {
     void store(Server coordinator, Server target, SampleRow row, Cell cell) {
         if (ring.findUnreachableSince(coordinator, target)
                 .isBefore(VirtualTime.now().minus(WINDOW))) {
-            coordinator.count("type=HintsService,name=Hints_not_stored-/" + target + ".7000");
+            coordinator.count(nameMetric("not_stored", target), 1);
             return;
         }
         pending.add(new Hint(coordinator, target.hostId, row, cell, VirtualTime.now()));
-        coordinator.count("type=Storage,name=TotalHints");
-        coordinator.count("type=HintsService,name=Hints_created-/" + target + ".7000");
+        coordinator.count(TOTAL, 1);
+        coordinator.count(nameMetric("created", target), 1);
         if (ring.canReach(coordinator, target)) {
-            scheduleDelivery();
+            VirtualTime.after(PERIOD, () -> pending.removeIf(this::deliver));
         }
     }
 
     /** Must be called whenever a node may have become reachable. */
     void scheduleDelivery() {
+        backlogs.update();
         VirtualTime.after(PERIOD, () -> pending.removeIf(this::deliver));
+    }
+
+    void deliverFlushed() {
+        pending.removeIf(hint -> since(hint.createdAt()).compareTo(PERIOD) >= 0 && deliver(hint));
+    }
+
+    static String nameMetric(String kind, Server target) {
+        return "type=HintsService,name=Hints_" + kind + "-/" + target + ".7000";
     }
 
     /** A hint that is older than its table's {@code gc_grace_seconds} is dropped, and no counter shows that. */
     private boolean deliver(Hint hint) {
         Optional<Server> target = ring.findMember(hint.target()).filter(member -> ring.canReach(hint.holder(), member));
-        if (target.isEmpty()) {
+        if (target.isEmpty() || backlogs.exists(hint.holder(), hint.target())) {
             return false;
         }
         if (hint.cell().isOlderThan(hint.row().table.gcGrace())) {
@@ -70,7 +83,7 @@ final class Hints {
                 rows.apply(hint.row(), target.get(), hint.cell());
                 recordIfStale(hint, target.get());
             }
-            hint.holder().count("type=HintsService,name=HintsSucceeded");
+            hint.holder().count(SUCCEEDED, 1);
         }
         return true;
     }
@@ -101,10 +114,12 @@ final class Hints {
     void lose(Predicate<Hint> selection) {
         pending.stream().filter(selection).map(Hint::row).forEach(rows::markDamaged);
         pending.removeIf(selection);
+        backlogs.update();
     }
 
     /** A node that is decommissioned gives its hints to another. */
     void transfer(Server from, Server to) {
+        backlogs.transfer(from, to);
         pending.replaceAll(hint -> hint.holder().equals(from)
                 ? new Hint(to, hint.target(), hint.row(), hint.cell(), hint.createdAt())
                 : hint);
@@ -112,9 +127,9 @@ final class Hints {
     }
 
     Stream<Server> listTargetsOf(Server holder) {
-        return pending.stream()
-                .filter(hint -> hint.holder().equals(holder))
-                .map(Hint::target)
+        Stream<UUID> sampled =
+                pending.stream().filter(hint -> hint.holder().equals(holder)).map(Hint::target);
+        return Stream.concat(sampled, backlogs.listTargetsOf(holder))
                 .distinct()
                 .flatMap(target -> ring.findMember(target).stream());
     }

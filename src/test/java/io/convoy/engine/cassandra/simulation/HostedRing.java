@@ -37,6 +37,10 @@ public final class HostedRing {
         return cluster.membership.allocateAddress();
     }
 
+    void usePaxosV2() {
+        cluster.ring.members.forEach(server -> server.settings.put(PaxosCleanups.VARIANT, "v2"));
+    }
+
     /** Starts an empty node with random tokens and the settings of its seed, if it reaches one. */
     public Optional<HostedNode> join(String address, String datacenter, String rack, List<String> seeds) {
         return ring.members.stream()

@@ -24,6 +24,7 @@ record InitialData(int rows, boolean isRepaired, boolean hasTransactions, int re
     void load(SimulatedCluster cluster) {
         ServerRing ring = cluster.ring;
         cluster.replicas = replicas;
+        cluster.divergence.wasRepaired = isRepaired;
         Replication replication = Replication.perDatacenter(ring.members.stream()
                 .map(server -> server.datacenter)
                 .distinct()

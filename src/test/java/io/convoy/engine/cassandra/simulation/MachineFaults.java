@@ -139,6 +139,7 @@ final class MachineFaults {
 
     private void switchOff(Server server, Duration time) {
         cluster.rows.loseUnsyncedWrites(server);
+        server.missedWrites += cluster.writesPerSecond() * SampleRows.SYNC_PERIOD.toSeconds();
         cluster.hints.loseUnflushed(server);
         restart(server, time);
     }

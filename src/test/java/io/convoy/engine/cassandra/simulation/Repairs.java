@@ -127,19 +127,22 @@ final class Repairs {
 
     /** The trees are those of the command's start, because no later write is sure to be in them. */
     private void compareTrees(Command command, List<Server> replicas, List<Span> spans) {
+        String keyspace = command.request.keyspace();
+        double size = command.measure(List.of(Span.RING));
         cluster.rows.flush(replicas, command.tables);
         List<SampleRow> rows = spans.stream()
-                .flatMap(span -> cluster.rows.listIn(command.request.keyspace(), span))
+                .flatMap(span -> cluster.rows.listIn(keyspace, span))
                 .filter(row -> command.tables.contains(row.table))
                 .toList();
         for (Server receiver : command.listReceivers(replicas)) {
             for (Server sender : replicas) {
                 if (!sender.equals(receiver)) {
-                    hasMixedStayingData |= sender.isStaying() != receiver.isStaying() && command.measure(spans) > 0;
+                    hasMixedStayingData |= sender.isStaying() != receiver.isStaying() && size > 0;
                     List<SampleRow> differing = rows.stream()
                             .filter(row -> row.differsAmong(List.of(sender, receiver)))
                             .toList();
-                    double bytes = differing.size() * STREAMED_BYTES_PER_ROW;
+                    double bytes = differing.size() * STREAMED_BYTES_PER_ROW
+                            + (size > 0 ? size * cluster.divergence.measure(sender, receiver, keyspace, spans) : 0);
                     command.transfers.add(new Transfer(sender, receiver, spans, differing, bytes));
                 }
             }
@@ -187,9 +190,24 @@ final class Repairs {
         }
         continueAt(command.endsAt, command, () -> {
             arrivals.forEach(Runnable::run);
+            recordTransfers(command);
             running.remove(command);
             command.report("COMPLETED", command.isPreview() ? preview(command) : "Repair completed successfully");
         });
+    }
+
+    /** The differences are kept by keyspace, so only a repair of most of its data removes them. */
+    private void recordTransfers(Command command) {
+        String keyspace = command.request.keyspace();
+        if (command.measure(List.of(Span.RING)) > ring.sizeOf(keyspace) / 2) {
+            for (Transfer transfer : command.transfers) {
+                if (command.request.isSet("pullRepair")) {
+                    cluster.divergence.recordPull(transfer.sender(), transfer.receiver(), keyspace, transfer.spans());
+                } else {
+                    cluster.divergence.recordCopy(transfer.sender(), transfer.receiver(), keyspace, transfer.spans());
+                }
+            }
+        }
     }
 
     private long measureMillis(Transfer transfer) {

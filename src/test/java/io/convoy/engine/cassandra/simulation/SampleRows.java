@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class SampleRows {
 
     /** The default of {@code commitlog_sync_period}. */
-    private static final Duration SYNC_PERIOD = Duration.ofSeconds(10);
+    static final Duration SYNC_PERIOD = Duration.ofSeconds(10);
 
     private record LogEntry(Instant at, Server server, SampleRow row, Cell before, Cell after) {}
 

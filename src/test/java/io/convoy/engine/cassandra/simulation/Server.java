@@ -79,6 +79,11 @@ final class Server {
     Instant validatesUntil = Instant.MIN;
     Instant streamsUntil = Instant.MIN;
 
+    boolean isCleaningPaxos;
+
+    /** The number of the whole cluster's writes whose local share no hint will bring. */
+    double missedWrites;
+
     private Optional<Instant> servesSince = Optional.empty();
     private long servedMillis;
     private Instant servedUntil = Instant.MIN;
@@ -102,6 +107,7 @@ final class Server {
     void forgetMemory() {
         Stream.of(attributes, counters, repairs, requestsBeforeTable).forEach(Map::clear);
         rebuilds.clear();
+        isCleaningPaxos = false;
         validatesUntil = Instant.MIN;
         streamsUntil = Instant.MIN;
         mode = mode.equals("LEAVING") ? "NORMAL" : mode;
@@ -149,8 +155,17 @@ final class Server {
         return countRequests() - requestsBeforeTable.getOrDefault(table.id(), 0L);
     }
 
-    void count(String metric) {
-        counters.merge(metric, 1L, Long::sum);
+    void count(String metric, long increase) {
+        counters.merge(metric, increase, Long::sum);
+    }
+
+    String paxosVariant() {
+        return settings.getOrDefault(PaxosCleanups.VARIANT, "v1");
+    }
+
+    boolean isRebuilding() {
+        return isCleaningPaxos
+                || rebuilds.stream().anyMatch(rebuild -> !rebuild.call().isDone());
     }
 
     /** Returns a streaming limit in MiB a second. */

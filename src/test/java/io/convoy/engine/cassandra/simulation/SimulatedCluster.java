@@ -31,6 +31,8 @@ public final class SimulatedCluster {
     final Streams streams;
     final Repairs repairs;
     final Hints hints;
+    final HintBacklogs backlogs;
+    final Divergence divergence;
     final Clients clients;
     final Membership membership;
     final ConvoyLink link;
@@ -60,9 +62,11 @@ public final class SimulatedCluster {
         this.shape = shape;
         this.ring = new ServerRing(random);
         this.rows = new SampleRows(ring);
-        this.streams = new Streams(ring, rows);
+        this.divergence = new Divergence(this);
+        this.backlogs = new HintBacklogs(this, ring);
+        this.streams = new Streams(ring, rows, divergence);
         this.repairs = new Repairs(this, ring);
-        this.hints = new Hints(ring, rows);
+        this.hints = new Hints(ring, rows, backlogs);
         this.clients = new Clients(this, ring, requests);
         this.membership = new Membership(this, ring);
     }
@@ -155,12 +159,10 @@ public final class SimulatedCluster {
                 .min(Comparator.naturalOrder());
     }
 
-    /** Returns how many writes to this much data are crossing the link at any moment. */
-    double countWritesInFlight(double bytes) {
-        double share = bytes / (shape.bytesPerTable() * shape.tables() * shape.keyspaces());
-        return clients.listUsedDatacenters().isEmpty()
-                ? 0
-                : share * shape.writesPerSecond() * ClusterShape.ROUND_TRIP.toMillis() / 2e3;
+    double writesPerSecond() {
+        return (double) shape.writesPerSecond()
+                * clients.listUsedDatacenters().size()
+                / Math.max(1, clients.listApplications().size());
     }
 
     List<Table> listUserTables() {
@@ -205,5 +207,6 @@ public final class SimulatedCluster {
     void breakConnections() {
         streams.failDisconnected();
         repairs.failDisconnected();
+        backlogs.update();
     }
 }

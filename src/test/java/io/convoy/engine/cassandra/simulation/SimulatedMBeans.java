@@ -94,6 +94,8 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
     private Object write(Server server, Attribute attribute) {
         cluster.streams.settle();
         server.attributes.put(attribute.getName(), attribute.getValue());
+        server.attributes.remove(PaxosCleanups.SKIPPED_KEYSPACES, "");
+        server.attributes.remove(HintBacklogs.THROTTLE, HintBacklogs.DEFAULT_THROTTLE);
         cluster.streams.schedule();
         return attribute;
     }
@@ -112,6 +114,8 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             case "Datacenter" -> server.datacenter;
             case "ReleaseVersion" -> cluster.version;
             case "OperationMode" -> server.mode;
+            case "PaxosVariant" -> server.paxosVariant();
+            case PaxosCleanups.SKIPPED_KEYSPACES -> server.attributes.getOrDefault(name, "");
             case "SchemaVersion" -> ring.schemaVersion.toString();
             case Server.NATIVE_TRANSPORT,
                     "HintedHandoffEnabled",
@@ -200,6 +204,7 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                             && cluster.listUserTables().stream().anyMatch(ServerRing.Table::hasTransactions));
             return isUsed ? server.countRequests() * (name.equals("TotalLatency") ? 1_000 : 1) : 0;
         }
+        cluster.backlogs.settle();
         return server.counters.getOrDefault(parsed.properties(), 0L);
     }
 
@@ -208,9 +213,8 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             return Set.of(pattern);
         }
         if (pattern.getKeyProperty("keyspace") == null) {
-            return select(
-                    Stream.concat(Stream.of("type=Storage,name=TotalHints"), server.counters.keySet().stream()),
-                    pattern);
+            cluster.backlogs.settle();
+            return select(Stream.concat(Stream.of(Hints.TOTAL), server.counters.keySet().stream()), pattern);
         }
         return cluster.ring.bySchema.get(
                 pattern,
@@ -256,12 +260,13 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
 
     private int startOperation(Server server, String operation, Object[] arguments) {
         switch (operation) {
-            case "rebuild" ->
-                cluster.block(cluster.streams.rebuild(
-                        server,
-                        (String) arguments[1],
-                        Span.parseAll((String) arguments[2]),
-                        List.of(((String) arguments[3]).split(","))));
+            case "rebuild" -> {
+                List<Span> spans = Span.parseAll((String) arguments[2]);
+                List<String> sources = List.of(((String) arguments[3]).split(","));
+                cluster.block(new PaxosCleanups(cluster)
+                        .runBefore(
+                                server, () -> cluster.streams.rebuild(server, (String) arguments[1], spans, sources)));
+            }
             case "verify" ->
                 cluster.block(
                         server,

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class Streams {
 
     static final String LIMIT = "InterDCStreamThroughputMebibytesPerSec";
+    static final String STILL_REBUILDING = "Node is still rebuilding. Check nodetool netstats.";
 
     /** A real node lists streams for three days. Convoy needs only those since its call. */
     private static final int LISTED_REBUILDS = 2;
@@ -68,11 +69,13 @@ final class Streams {
 
     private final ServerRing ring;
     private final SampleRows rows;
+    private final Divergence divergence;
     private final Map<Server, List<Session>> bySource = new LinkedHashMap<>();
     private Instant settledAt = VirtualTime.now();
     private Instant wakesAt = Instant.MAX;
 
-    Streams(ServerRing ring, SampleRows rows) {
+    Streams(ServerRing ring, SampleRows rows, Divergence divergence) {
+        this.divergence = divergence;
         this.ring = ring;
         this.rows = rows;
     }
@@ -82,8 +85,12 @@ final class Streams {
                 new Rebuild(ring.createId(), target, keyspace, VirtualTime.now(), new ArrayList<>(), new Operation<>());
         datacentersWithRebuild.add(target.datacenter);
         Map<Server, List<Span>> spansBySource = new LinkedHashMap<>();
-        if (target.rebuilds.stream().anyMatch(other -> !other.call().isDone())) {
-            rebuild.call().complete(Optional.of("Node is still rebuilding. Check nodetool netstats."));
+        if (target.isRebuilding()) {
+            rebuild.call().complete(Optional.of(STILL_REBUILDING));
+        }
+        if (!ring.keyspaces.containsKey(keyspace)) {
+            rebuild.call().complete(Optional.of("Unknown keyspace " + keyspace));
+            return rebuild.call();
         }
         Set<Server> usable = ring.members.stream()
                 .filter(member -> ring.canReach(target, member) && sources.contains(member.address))
@@ -197,6 +204,9 @@ final class Streams {
                     .availableRanges
                     .computeIfAbsent(rebuild.keyspace(), key -> new HashSet<>())
                     .addAll(session.spans.stream().map(Span::toBlob).toList());
+            if (session.bytes > 0) {
+                divergence.recordCopy(session.source, rebuild.target(), rebuild.keyspace(), session.spans);
+            }
             session.snapshot.forEach((row, cell) -> rows.store(row, rebuild.target(), cell));
         }
         if (rebuild.sessions().stream().allMatch(each -> each.hasEnded)) {
