@@ -37,8 +37,13 @@ public final class AddDatacenterStrategy implements Strategy {
     private static final Choice LONGEST_FREEZE = Choice.of("longestFreeze", "none", "30m");
     private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
 
-    /** Such a move takes several times the processor time of a small one. It has no sample, which a large cluster keeps after a loss. */
+    /** Such a move takes several times the processor time of a small one. */
     private static final Choice LARGE = Choice.ofRare("large", "no", "yes", 20);
+
+    /** Without spare time, no further pass fits into the budget: a large cluster's takes too long, and a small one's budget is zero. */
+    public static final Choice SPARE_TIME = Choice.of("spare-time", "yes", "no");
+
+    private static final Choice PAXOS = Choice.of("paxos", "v1", "v1", "v1", "v2");
 
     /** Only written scenarios choose {@code yes}: a further datacenter at the old site, which keeps its nodes and clients. */
     private static final Choice STAYING = Choice.of("staying", "no");
@@ -46,8 +51,11 @@ public final class AddDatacenterStrategy implements Strategy {
     /** A sample leaves something out only if the keyspace has several parts. */
     private static final int MIN_SAMPLED_GIGABYTES = 9;
 
-    /** Convoy expects a comparison of this much data on each node to take over an hour. */
+    /** A pass over this much data on each node takes almost an hour. */
     private static final int MIN_LARGE_GIGABYTES = 100;
+
+    /** A pass over this much data on each node takes over eight hours. */
+    private static final int GIGABYTES_BEYOND_BUDGET = 1_000;
 
     private static final int ROWS = 150;
     private static final int WRITES_PER_SECOND = 50;
@@ -82,6 +90,8 @@ public final class AddDatacenterStrategy implements Strategy {
                 TOKENS,
                 GIGABYTES,
                 LARGE,
+                SPARE_TIME,
+                PAXOS,
                 KEYSPACES,
                 TABLES,
                 REPAIRED,
@@ -115,12 +125,21 @@ public final class AddDatacenterStrategy implements Strategy {
                 new InitialData(
                         ROWS, options.is(REPAIRED, "yes"), options.is(TRANSACTIONS, "yes"), options.number(REPLICAS)),
                 seed,
-                platform);
+                platform.andThen(ring -> configure(ring, options)));
+    }
+
+    private static void configure(HostedRing ring, Chosen options) {
+        if (options.is(SPARE_TIME, "no") && options.is(LARGE, "no")) {
+            ring.beans().configure("convoy.cassandra.passes.budget", "0s");
+        }
+        if (options.is(PAXOS, "v2")) {
+            ring.usePaxosV2();
+        }
     }
 
     private static int selectMinGigabytes(Chosen options) {
         if (options.is(LARGE, "yes")) {
-            return MIN_LARGE_GIGABYTES;
+            return options.is(SPARE_TIME, "yes") ? MIN_LARGE_GIGABYTES : GIGABYTES_BEYOND_BUDGET;
         }
         return options.is(COMPARE, "100%") ? 0 : MIN_SAMPLED_GIGABYTES;
     }
@@ -139,7 +158,7 @@ public final class AddDatacenterStrategy implements Strategy {
                                 + describeStayingDatacenter(options),
                         join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
                                 .formatted(number, number, describeNewNodes(number, options))),
-                        options.is(LARGE, "yes") ? "100%" : options.text(COMPARE))
+                        options.text(COMPARE))
                 + describeTargetKey(THROTTLE, options)
                 + describeTargetKey(LONGEST_FREEZE, options)
                 + describeTargetKey(KEEP_OLD_DATA, options));

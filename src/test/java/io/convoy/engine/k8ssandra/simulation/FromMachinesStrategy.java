@@ -51,7 +51,15 @@ public final class FromMachinesStrategy implements Strategy {
 
     @Override
     public List<Choice> listOptions() {
-        return List.of(DATACENTERS, OLD_NODES, GIGABYTES, DATA_PLANES, REBUILD, KEEP_OLD_DATA, TRANSACTIONS);
+        return List.of(
+                DATACENTERS,
+                OLD_NODES,
+                GIGABYTES,
+                DATA_PLANES,
+                REBUILD,
+                KEEP_OLD_DATA,
+                TRANSACTIONS,
+                AddDatacenterStrategy.SPARE_TIME);
     }
 
     @Override

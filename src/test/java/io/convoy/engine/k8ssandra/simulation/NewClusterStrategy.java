@@ -61,7 +61,15 @@ public final class NewClusterStrategy implements Strategy {
 
     @Override
     public List<Choice> listOptions() {
-        return List.of(DATACENTERS, DATA_PLANES, TOOLS, REBUILD, KEEP_OLD_DATA, TRANSACTIONS, WEBHOOKS);
+        return List.of(
+                DATACENTERS,
+                DATA_PLANES,
+                TOOLS,
+                REBUILD,
+                KEEP_OLD_DATA,
+                TRANSACTIONS,
+                WEBHOOKS,
+                AddDatacenterStrategy.SPARE_TIME);
     }
 
     @Override
