@@ -64,9 +64,9 @@ class CassandraLongMoveIT {
         assertThat(MoveAims.assertMove(ClusterShape.TINY, 6, true)).containsKeys("replacement", "new keyspace");
     }
 
-    /** In nights of three hours, one comparison takes longer than a week. */
+    /** In nights of three hours, one pass takes longer than a week. */
     @Test
-    void aSingleLargeKeyspaceIsComparedTwiceDespiteWeeklyReboots() {
+    void aSingleLargeKeyspaceNeedsTwoPassesDespiteWeeklyReboots() {
         ClusterShape shape = new ClusterShape(1, 3, 4, 3_000_000_000_000L, 1, 40, 200, 100);
         try (BusyCassandraWorld world =
                 new BusyCassandraWorld(shape, shape.toCluster(), new InitialData(1_500, true, true), 1)) {

@@ -14,29 +14,31 @@ import org.assertj.core.api.SoftAssertions;
 final class MoveAims {
 
     private static final Duration LONGEST_FREEZE = Duration.ofHours(2);
+    private static final Duration LONGEST_DOMINATED_MOVE = Duration.ofDays(25);
 
     private MoveAims() {}
 
     /** Moves a cluster in nightly windows, and returns how often each kind of event has happened meanwhile. */
     static Map<String, Integer> assertMove(ClusterShape shape, long seed, boolean hasAmendments) {
-        try (BusyCassandraWorld world = new BusyCassandraWorld(shape, seed)) {
+        try (BusyCassandraWorld world = createWorld(shape, seed)) {
             world.life.begin();
             if (hasAmendments) {
                 new ClusterChanges(world.simulated, world.life).begin();
             }
             MoveFigures figures = world.move(LongMove.NIGHTLY);
             SimulatedCluster cluster = world.simulated;
-            double streamed =
-                    cluster.streams.bytesSent / world.measureData() / ClusterShape.REPLICAS / shape.datacenters();
+            double allReplicas = world.measureData() * ClusterShape.REPLICAS * shape.datacenters();
+            double streamed = cluster.streams.bytesSent / allReplicas;
             double passes = cluster.repairs.countPasses(world.measureData());
             System.out.printf(
-                    "seed %d: %s%n  %s, %d drops, longest wait %d min, streamed %.3f, passes %.2f%n",
+                    "seed %d: %s%n  %s, %d drops, longest wait %d min, streamed %.3f, by repairs %.3f, passes %.2f%n",
                     seed,
                     figures,
                     world.life.events,
                     world.job.drops,
                     world.job.longestWait.toMinutes(),
                     streamed,
+                    cluster.repairs.bytesStreamed / allReplicas,
                     passes);
 
             assertThat(hasAmendments
@@ -53,21 +55,16 @@ final class MoveAims {
                 aims.assertThat(world.job.longestWait)
                         .as("wait for a permit after %s", world.job.refusalsOfLongestWait)
                         .isLessThanOrEqualTo(LONGEST_FREEZE);
-                // No plan foresees a replaced node, whose ranges are copied and compared again.
+                aims.assertThat(passes).as("passes over the data").isBetween(0.95, 2.2);
+                aims.assertThat(figures.workingTimePerEstimate())
+                        .as("working time / estimate")
+                        .isBetween(0.8, 1.25);
+                // A replaced node's ranges are copied again.
                 if (!hasAmendments) {
                     aims.assertThat(streamed).as("bytes streamed / data").isBetween(0.9, 1.1);
-                    aims.assertThat((int) passes)
-                            .as("full passes, without single tables and nodes")
-                            .isLessThanOrEqualTo(2);
-                    aims.assertThat(figures.workingTimePerEstimate())
-                            .as("working time / estimate")
-                            .isBetween(0.8, 1.25);
-                } else if (shape.equals(ClusterShape.DOMINATED_REFERENCE)) {
-                    // The aims of 2.2 and 1.25 are missed. Some seeds exceed these bounds too; see benchmarks.md.
-                    aims.assertThat(passes).as("data compared / data").isLessThanOrEqualTo(5.2);
-                    aims.assertThat(figures.workingTimePerEstimate())
-                            .as("working time / estimate")
-                            .isLessThanOrEqualTo(3.0);
+                }
+                if (shape.equals(ClusterShape.DOMINATED_REFERENCE)) {
+                    aims.assertThat(figures.elapsed()).as("whole move").isLessThanOrEqualTo(LONGEST_DOMINATED_MOVE);
                 }
                 aims.assertThat(figures.longestDowntime())
                         .as("downtime")
@@ -76,6 +73,16 @@ final class MoveAims {
             });
             return world.life.events;
         }
+    }
+
+    /** Every fifth seed has Paxos v2. */
+    private static BusyCassandraWorld createWorld(ClusterShape shape, long seed) {
+        return new BusyCassandraWorld(
+                shape,
+                shape.toCluster(),
+                InitialData.REFERENCE,
+                seed,
+                seed % 5 == 0 ? HostedRing::usePaxosV2 : ring -> {});
     }
 
     /** Rebuilds the same datacenter with and without gaps in the freeze. */
