@@ -20,8 +20,11 @@ final class Repairs {
 
     static final double VALIDATION_BYTES_PER_SECOND = 32 << 20;
 
-    /** The time that a node needs for each table of each session, whatever its size. */
-    private static final double SECONDS_PER_TREE = 0.01;
+    /** The time that a node needs for each table of each session, whatever its size, as measured on 5.0.9. */
+    private static final double SECONDS_PER_TREE = 0.023;
+
+    /** A session first writes one row of {@code repair_history} for each range and table, in turn. The time is assumed. */
+    private static final Duration HISTORY_WRITE_TIME = Duration.ofMillis(1);
 
     /** On a coarse clock, a command's end is noticed up to a twentieth of its time late, so that one poll sees many. */
     private static final int LATENESS_DIVISOR = 20;
@@ -150,7 +153,10 @@ final class Repairs {
     }
 
     private Instant queueValidations(Command command) {
-        Instant prepared = command.startedAt.plus(ClusterShape.ROUND_TRIP);
+        long ranges = command.sessions.values().stream().mapToLong(List::size).sum();
+        long historyRows = command.request.isSet("paxosOnly") ? 0 : ranges * command.tables.size();
+        Instant prepared =
+                command.startedAt.plus(ClusterShape.ROUND_TRIP).plus(HISTORY_WRITE_TIME.multipliedBy(historyRows));
         Instant end = prepared;
         double rate = VALIDATION_BYTES_PER_SECOND / (command.isSlow ? OVERLOAD_FACTOR : 1);
         for (Map.Entry<List<Server>, List<Span>> session : command.sessions.entrySet()) {
