@@ -200,16 +200,20 @@ final class KeyspaceChecks {
 
     private static Stream<Finding> checkSingleAuthReplica(DatacenterMigration migration, Topology topology) {
         return migration.keyspaces().stream()
-                .filter(KeyspaceMigration::isSystemAuth)
+                .filter(keyspace ->
+                        keyspace.isSystemAuth() && migration.sourceSettings().requiresLogin())
                 .filter(keyspace -> keyspace.preparedReplication().replicasIn(migration.source()) == 1
                         && migration.membersIn(migration.source()).size() > 1)
-                .map(keyspace -> PreflightCheck.warning(
-                        formatSubject(keyspace.name()),
-                        "It has one replica in " + migration.source()
-                                + ": while the node that holds a role is down, no client can log in with it. The plan"
-                                + " gives it one in " + migration.targetName() + ", too.",
-                        "Give it three replicas and repair it immediately ('nodetool repair --full system_auth' on"
-                                + " every node), then plan again."));
+                .map(
+                        keyspace -> PreflightCheck.warning(
+                                formatSubject(keyspace.name()),
+                                "It has one replica in " + migration.source()
+                                        + ": while the node that holds a role is down, no client can log in with it. The plan"
+                                        + " gives it "
+                                        + keyspace.expandedReplication().replicasIn(migration.targetName()) + " in "
+                                        + migration.targetName() + ".",
+                                "Do not add replicas in " + migration.source()
+                                        + " while clients use it: until a repair has ended, they deny logins and permissions."));
     }
 
     /**

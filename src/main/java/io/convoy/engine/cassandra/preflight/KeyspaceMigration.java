@@ -30,6 +30,7 @@ public record KeyspaceMigration(
         String source) {
 
     private static final String REPLICATION_FACTOR_KEY = "replication_factor";
+    private static final int AUTH_REPLICAS = 3;
     private static final List<String> FIRST_KEYSPACES = List.of(SYSTEM_AUTH, "system_distributed", "system_traces");
     private static final List<String> TOOL_KEYSPACES = List.of("reaper", "reaper_db");
 
@@ -83,7 +84,7 @@ public record KeyspaceMigration(
 
     /**
      * Returns the keyspace's replication factor for the new datacenter: the one that the inventory requests, or else
-     * that of the source datacenter.
+     * the default.
      */
     private static int desiredReplicas(String name, Replication preparedReplication, DatacenterMigration migration) {
         return preparedReplication.replicasIn(migration.source()) == 0
@@ -91,7 +92,19 @@ public record KeyspaceMigration(
                 : migration
                         .findKeyspaceOptions(name)
                         .flatMap(KeyspaceOptions::replicas)
-                        .orElse(preparedReplication.replicasIn(migration.source()));
+                        .orElse(chooseDefaultReplicas(name, preparedReplication, migration));
+    }
+
+    /**
+     * Keeps the source's factor, except for a single replica of system_auth. Added replicas deny logins and permissions
+     * until they are repaired, so only a datacenter without clients can get them safely.
+     */
+    private static int chooseDefaultReplicas(
+            String name, Replication preparedReplication, DatacenterMigration migration) {
+        int replicas = preparedReplication.replicasIn(migration.source());
+        return name.equals(SYSTEM_AUTH) && replicas == 1 && migration.target().nodeCount() >= AUTH_REPLICAS
+                ? AUTH_REPLICAS
+                : replicas;
     }
 
     int desiredReplicas(DatacenterMigration migration) {

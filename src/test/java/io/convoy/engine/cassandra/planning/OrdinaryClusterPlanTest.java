@@ -72,6 +72,16 @@ class OrdinaryClusterPlanTest {
     }
 
     @Test
+    void aClusterWithoutAuthenticationGetsNoAdviceOnItsRoles() {
+        SampleTopologyBuilder ring = ring(withoutAuthentication())
+                .withKeyspaces(TestClusters.keyspace("system_auth", TestClusters.perDatacenter("dc_old", 1)));
+
+        assertThat(plan(ring, Provisioning.DEFAULT).findings())
+                .extracting(Finding::subject)
+                .doesNotContain("keyspace system_auth");
+    }
+
+    @Test
     void loginsAreCheckedBeforeTheRolesAreCopiedAndAllSettingsBeforeAnythingElse() {
         ChangePlan plan = plan(ring(withAuthentication()), Provisioning.DEFAULT);
 

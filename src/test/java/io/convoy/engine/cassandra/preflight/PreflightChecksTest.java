@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PreflightChecksTest {
@@ -28,6 +29,25 @@ class PreflightChecksTest {
     void aHealthyRingHasNoBlockers() {
         assertThat(found(SampleTopologyBuilder.healthy(), TestClusters.orders()))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "3, 3", "6, 3"})
+    void onlyTheNewDatacenterGetsMoreReplicasOfTheRoles(int newNodes, int newReplicas) {
+        Topology ring = SampleTopologyBuilder.healthy()
+                .withKeyspaces(
+                        TestClusters.keyspace("system_auth", TestClusters.simpleReplication(1)),
+                        TestClusters.keyspace("shop", TestClusters.simpleReplication(1)))
+                .build();
+        CassandraCluster cluster = TestClusters.orders(TestClusters.targetInOneRack(newNodes));
+
+        assertThat(CassandraClusterMigration.of(cluster, Optional.of(ring))
+                        .firstMigration()
+                        .keyspaces())
+                .extracting(KeyspaceMigration::expandedReplication)
+                .containsExactly(
+                        TestClusters.perDatacenter("dc_old", 1, "dc_new", newReplicas),
+                        TestClusters.perDatacenter("dc_old", 1, "dc_new", 1));
     }
 
     @Test
@@ -248,8 +268,8 @@ class PreflightChecksTest {
                         Severity.WARNING,
                         "keyspace system_auth",
                         "It has one replica in dc_old: while the node that holds a role is down, no client can log in"
-                                + " with it. The plan gives it one in dc_new, too.",
-                        "Give it three replicas and repair it immediately"),
+                                + " with it. The plan gives it 3 in dc_new.",
+                        "Do not add replicas in dc_old"),
                 spoiled(
                         "tombstones live shorter than the move takes",
                         withTables("events", 0, "orders", 864_000, "audit", 60),
