@@ -64,7 +64,7 @@ final class CassandraLeftoversCheck implements AftercareCheck {
             items.add(new ItemDefinition(
                     SEEDS,
                     "No node lists an old seed",
-                    "Remove the old nodes from the seeds in every cassandra.yaml. No restart is needed.",
+                    "Replace the old seeds with nodes that stay in every cassandra.yaml. No restart is needed.",
                     DUE_AFTER,
                     ItemDefinition.Start.AUTOMATIC));
             items.add(new ItemDefinition(

@@ -65,7 +65,8 @@ public final class ClientChecks {
                 + "), " + describeRisk(level) + ".";
         String remedy = "Set these clients to " + suggestLocalLevel(level)
                 + ", with " + localDatacenter
-                + " as their local datacenter. Plan again a minute after the last of them has changed.";
+                + " as their local datacenter." + describeLostGuarantee(level)
+                + " Plan again a minute after the last of them has changed.";
         return isBlocker(level)
                 ? PreflightCheck.blocker("clients", message, remedy)
                 : PreflightCheck.warning("clients", message, remedy);
@@ -86,7 +87,18 @@ public final class ClientChecks {
                         "earlier clients",
                         "Since a node was started, a client has used " + level + ", " + describeRisk(level)
                                 + ". No recent sample shows it.",
-                        "If it is a periodic job, set it to " + suggestLocalLevel(level) + " before the run."));
+                        "If it is a periodic job, set it to " + suggestLocalLevel(level) + " before the run."
+                                + describeLostGuarantee(level)));
+    }
+
+    private static String describeLostGuarantee(CrossDatacenterLevel level) {
+        return switch (level) {
+            case ONE -> "";
+            case SERIAL ->
+                " Before that, move all transactions on the same rows to one datacenter, or conflicting ones can both succeed.";
+            case QUORUM, ALL, EACH_QUORUM, TWO, THREE ->
+                " Before that, make sure that clients that must see each other's writes use one datacenter, and at least a quorum.";
+        };
     }
 
     private static boolean isBlocker(CrossDatacenterLevel level) {

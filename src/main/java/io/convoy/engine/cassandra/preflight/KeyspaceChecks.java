@@ -42,6 +42,7 @@ final class KeyspaceChecks {
                 KeyspaceChecks::checkEnoughNodesForReplicas,
                 KeyspaceChecks::checkOptionsMatchKeyspaces,
                 KeyspaceChecks::checkSingleAuthReplica,
+                KeyspaceChecks::checkEmptyAuthReplicas,
                 (migration, topology) -> checkGcGraceSeconds(migration, topology, rates.estimateCatchUp(migration)),
                 KeyspaceChecks::noteDeletedRows,
                 KeyspaceChecks::noteKeyspacesOutsideSource);
@@ -80,7 +81,8 @@ final class KeyspaceChecks {
                         formatSubject(keyspace.name()),
                         "Convoy cannot count its replicas, because it is on "
                                 + keyspace.replication().strategy() + ".",
-                        "Change it to NetworkTopologyStrategy and repair it, or drop it; then plan again."));
+                        "While its clients are stopped, repair it, change it to NetworkTopologyStrategy and repair it"
+                                + " again; then plan again."));
     }
 
     private static Stream<Finding> checkLocalStrategy(DatacenterMigration migration, Topology topology) {
@@ -149,7 +151,25 @@ final class KeyspaceChecks {
     private static Stream<Finding> checkSimpleStrategy(DatacenterMigration migration, Topology topology) {
         return migration.keyspaces().stream()
                 .filter(keyspace -> keyspace.currentReplication().strategy().equals(Replication.SIMPLE))
+                .filter(keyspace -> !keyspace.isSystemAuth() || keyspace.placementUnchanged())
                 .map(KeyspaceChecks::describeSimpleStrategyRisk);
+    }
+
+    /** Warns if the plan itself gives old nodes replicas of system_auth that are empty until its repair has ended. */
+    private static Stream<Finding> checkEmptyAuthReplicas(DatacenterMigration migration, Topology topology) {
+        return migration.keyspaces().stream()
+                .filter(keyspace ->
+                        keyspace.isSystemAuth() && migration.sourceSettings().requiresLogin())
+                .filter(keyspace -> keyspace.addsSourceReplicas(migration))
+                .map(
+                        keyspace -> PreflightCheck.warning(
+                                formatSubject(keyspace.name()),
+                                "The plan changes it from " + keyspace.currentReplication() + " to "
+                                        + keyspace.preparedReplication()
+                                        + (migration.isOperatorManaged() ? ", as k8ssandra-operator would" : "")
+                                        + ". Until the following repair has ended, logins and requests of connected clients can fail in "
+                                        + migration.source() + ".",
+                                "Agree on a time with the clients' owners, and do not pause the run before that repair has ended. The same change by hand is no safer."));
     }
 
     private static Finding describeSimpleStrategyRisk(KeyspaceMigration keyspace) {
@@ -167,8 +187,10 @@ final class KeyspaceChecks {
                         + " With replicas set per datacenter, rows belong on other nodes: reads may miss rows until"
                         + " the following repair has ended.",
                 "The " + conversion
-                        + " and repairs it before and after. If clients cannot tolerate missing rows, change and repair it yourself at"
-                        + " a quiet time, with the clients at consistency ALL, and plan again.");
+                        + " and repairs it before and after. If clients cannot tolerate missing rows, do it"
+                        + " yourself at a quiet time: repair it, set the clients to consistency ALL, change it and"
+                        + " repair it again. At ALL, requests fail while a replica is down. Then restore the"
+                        + " clients' level, and plan again.");
     }
 
     private static Stream<Finding> checkEnoughNodesForReplicas(DatacenterMigration migration, Topology topology) {
@@ -238,8 +260,15 @@ final class KeyspaceChecks {
                                 + " from the first write in " + migration.targetName()
                                 + " to the verification. If a replica misses a deletion in this time, the deleted row"
                                 + " comes back.",
-                        "Set gc_grace_seconds to 864000 (ten days) until the move is over. Tables whose rows only"
-                                + " expire may stay as they are."));
+                        "Set gc_grace_seconds to "
+                                + suggestGcGrace(catchUpDuration).toSeconds()
+                                + " until the move is over, if reads can bear the additional tombstones"
+                                + " (tombstone_failure_threshold). Leave tables whose rows only expire as they are."));
+    }
+
+    /** Returns Cassandra's default of ten days, or twice the move's length if that is more. */
+    static Duration suggestGcGrace(Duration catchUpDuration) {
+        return Duration.ofDays(Math.max(10, 2 * (catchUpDuration.toDays() + 1)));
     }
 
     private static Optional<String> listTablesWithShortGcGrace(Keyspace keyspace, Duration catchUpDuration) {

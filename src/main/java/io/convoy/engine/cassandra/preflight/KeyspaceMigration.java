@@ -124,6 +124,16 @@ public record KeyspaceMigration(
         return currentReplication.equals(preparedReplication);
     }
 
+    /** Returns whether the prepared replication can make a source node a replica of rows that it lacks. */
+    boolean addsSourceReplicas(DatacenterMigration migration) {
+        return currentReplication.isPerDatacenter()
+                ? currentReplication.replicasIn(source)
+                        < Math.min(
+                                preparedReplication.replicasIn(source),
+                                migration.membersIn(source).size())
+                : !placementUnchanged;
+    }
+
     /**
      * Returns whether the keyspace's replication already includes the new datacenter. This happens in a plan with
      * several new datacenters, because some keyspaces, such as system_auth, are extended to all of them at once.

@@ -74,7 +74,8 @@ public final class RingChecks {
                 .map(member -> PreflightCheck.blocker(
                         formatNodeSubject(member),
                         "It is down.",
-                        "Start it, or remove it from the ring with 'nodetool removenode " + member.hostId()
+                        "Start it. Only if it is gone for good, replace it or, if the other nodes can hold all replicas, run 'nodetool removenode "
+                                + member.hostId()
                                 + "'. Convoy copies a range only when all of its replicas are up, so that no quorum"
                                 + " write is lost."));
     }

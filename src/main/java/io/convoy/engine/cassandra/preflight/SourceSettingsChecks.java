@@ -68,11 +68,12 @@ final class SourceSettingsChecks {
         // for authentication, authorization and the snitch, so these block the plan.
         boolean isBlocker =
                 key.endsWith("authenticator") || key.endsWith("authorizer") || key.equals(SettingKeys.SNITCH);
-        return Optional.of(new Finding(
-                isBlocker ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
-                "setting " + key,
-                "The nodes of " + migration.source() + " disagree: " + String.join(", ", deviations) + ", the others "
-                        + commonValue + (isBlocker ? "." : ", which the new nodes get."),
-                "Make the old nodes agree, or choose the value in target.settings; then plan again."));
+        return Optional.of(
+                new Finding(
+                        isBlocker ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
+                        "setting " + key,
+                        "The nodes of " + migration.source() + " disagree: " + String.join(", ", deviations)
+                                + ", the others " + commonValue + (isBlocker ? "." : ", which the new nodes get."),
+                        "Choose the new nodes' value in target.settings, then plan again. Changing it on old nodes can break their clients."));
     }
 }

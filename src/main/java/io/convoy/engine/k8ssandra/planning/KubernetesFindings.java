@@ -109,13 +109,14 @@ final class KubernetesFindings {
                         "The plan leaves it where it is, so the old K8ssandraCluster could not be deleted afterwards.",
                         "Name a datacenter in the target that replaces it, and plan again."));
         GitOpsOwner.detect(cluster.resource())
-                .ifPresent(gitOpsTool -> addWarning(
-                        "cluster " + cluster.name(),
-                        gitOpsTool
-                                + " creates the old K8ssandraCluster anew after this run has deleted it, and takes back"
-                                + " other changes of it.",
-                        "Remove it from that repository, without pruning, before the run passes its point of no"
-                                + " return. Add the new one, which stands in this plan."));
+                .ifPresent(
+                        gitOpsTool -> addWarning(
+                                "cluster " + cluster.name(),
+                                gitOpsTool
+                                        + " creates the old K8ssandraCluster anew after this run has deleted it, and takes back"
+                                        + " other changes of it.",
+                                "Remove it from that repository, without pruning, before the run passes its point of no"
+                                        + " return. Add the new one as it is after the run: this plan's manifest names the old nodes."));
         cluster.error()
                 .ifPresent(error -> addBlocker(
                         "cluster " + cluster.name(),

@@ -10,6 +10,7 @@ import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import io.convoy.migration.plan.model.Replication;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,24 @@ class PreflightChecksTest {
     void aHealthyRingHasNoBlockers() {
         assertThat(found(SampleTopologyBuilder.healthy(), TestClusters.orders()))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 10", "25, 52"})
+    void theSuggestedGraceOutlastsTheMove(int moveDays, int graceDays) {
+        assertThat(KeyspaceChecks.suggestGcGrace(Duration.ofDays(moveDays))).hasDays(graceDays);
+    }
+
+    @Test
+    void theAdviceToUseALocalLevelNamesItsPrecondition() {
+        SampleTopologyBuilder ring =
+                SampleTopologyBuilder.healthy().withRequestRates(Map.of("127.0.1.1", Map.of("Write-QUORUM", 60L)));
+
+        assertThat(found(ring, TestClusters.orders()))
+                .extracting(Finding::remedy)
+                .singleElement()
+                .asString()
+                .contains("LOCAL_QUORUM", "one datacenter");
     }
 
     @ParameterizedTest
@@ -67,7 +86,7 @@ class PreflightChecksTest {
                         Severity.BLOCKER,
                         "node 127.0.1.2",
                         "It is down.",
-                        "Start it, or remove it from the ring with 'nodetool removenode host-127.0.1.2'"),
+                        "gone for good, replace it or, if the other nodes can hold all replicas, run 'nodetool removenode host-127.0.1.2'"),
                 spoiled(
                         "a node is leaving",
                         SampleTopologyBuilder.healthy().changeMember("127.0.1.3", member -> member.withMode("LEAVING")),
@@ -210,7 +229,7 @@ class PreflightChecksTest {
                         Severity.BLOCKER,
                         "keyspace shop",
                         "Convoy cannot count its replicas, because it is on EverywhereStrategy.",
-                        "Change it to NetworkTopologyStrategy and repair it"),
+                        "repair it, change it to NetworkTopologyStrategy and repair it again"),
                 spoiled(
                         "a keyspace has transient replicas",
                         withShop(new Replication("NetworkTopologyStrategy with transient replicas", Map.of())),
@@ -218,7 +237,7 @@ class PreflightChecksTest {
                         "keyspace shop",
                         "Convoy cannot count its replicas, because it is on NetworkTopologyStrategy with transient"
                                 + " replicas.",
-                        "Change it to NetworkTopologyStrategy"),
+                        "change it to NetworkTopologyStrategy"),
                 spoiled(
                         "an add-on has a keyspace on each node",
                         withShop(new Replication("LocalStrategy", Map.of())),

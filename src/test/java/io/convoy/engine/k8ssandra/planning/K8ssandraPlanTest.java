@@ -3,6 +3,7 @@ package io.convoy.engine.k8ssandra.planning;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.cassandra.ring.TopologyYaml;
 import io.convoy.engine.k8ssandra.client.InMemoryKubernetesClients;
 import io.convoy.engine.k8ssandra.model.Resource;
@@ -65,6 +66,18 @@ class K8ssandraPlanTest {
     void theSampleMatchesThePlannerOutput() {
         assertThat(FOLDER.resolve("orders.yaml")).content(UTF_8).isEqualTo(PlanSerializer.toYaml(PLAN));
         assertThat(FOLDER.resolve("orders.md")).content(UTF_8).isEqualTo(PlanMarkdown.render(PLAN));
+    }
+
+    @Test
+    void raisingTheOldReplicasOfTheRolesIsAnnouncedAsHarmToClients() {
+        Topology ring = TopologyYaml.replace(TopologyYaml.read("demo-topology.yaml"), "dc_old: 3", "dc_old: 1");
+
+        assertThat(TestK8ssandraPlans.plan(ring).findings())
+                .filteredOn(finding -> finding.subject().equals("keyspace system_auth"))
+                .singleElement()
+                .asString()
+                .contains("WARNING", "dc_old=1", "dc_old=3", "can fail");
+        assertThat(PLAN.findings()).noneMatch(finding -> finding.subject().equals("keyspace system_auth"));
     }
 
     @Test
