@@ -16,6 +16,7 @@ import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.plan.model.Replication;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -299,6 +300,27 @@ public record DatacenterMigration(
                                 ? (long) (observedBytes() * includedDataFraction())
                                 : inventoryBytes())
                 .roundUpToPowerOfTwo();
+    }
+
+    /** Estimates the data of an average new node, allowing for keyspaces whose replication factor changes. */
+    long estimateBytesPerTargetNode() {
+        Map<String, ByteSize> sizes =
+                observedTopology.map(Topology::sizeByKeyspace).orElse(Map.of());
+        double before = 0;
+        double after = 0;
+        for (KeyspaceMigration keyspace : keyspaces()) {
+            Replication replication = keyspace.preparedReplication();
+            int allReplicas = replication.factors().values().stream()
+                    .mapToInt(Integer::intValue)
+                    .sum();
+            double replicaBytes = (double)
+                            sizes.getOrDefault(keyspace.name(), new ByteSize(0)).bytes()
+                    / allReplicas;
+            before += replicaBytes * replication.replicasIn(source);
+            after += replicaBytes * keyspace.expandedReplication().replicasIn(targetName());
+        }
+        long bytes = observedTopology.isPresent() ? observedBytes() : inventoryBytes();
+        return Math.round(bytes * (before == 0 ? 1 : after / before) / target().nodeCount());
     }
 
     /** Returns how much of this migration's data the fullest source node holds, or their average if none was observed. */

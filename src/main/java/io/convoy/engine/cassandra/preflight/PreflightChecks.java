@@ -44,6 +44,7 @@ public final class PreflightChecks {
                         .flatMap(check -> check.evaluate(migration, topology))
                         .toList())
                 .orElseGet(() -> List.of(describeUnobservedCluster(migration))));
+        TargetNodeChecks.checkDeclaredDiskSize(migration).ifPresent(findings::add);
         findings.addAll(GeneralMigrationNotes.collectNotes(migration, policy));
         findings.sort(Comparator.comparing(Finding::severity).reversed());
         return List.copyOf(findings);

@@ -89,11 +89,29 @@ final class TargetNodeChecks {
                                 + " WHERE keyspace_name = …; never TRUNCATE, which empties it on every node."));
     }
 
+    /**
+     * Compares the inventory's {@code diskSize} with the data, which needs no running node. Only the blocker names the
+     * data's size, because the text of an approvable plan must not change with every write.
+     */
+    static Optional<Finding> checkDeclaredDiskSize(DatacenterMigration migration) {
+        return migration.targetDatacenter().diskSize().flatMap(disk -> {
+            long share = migration.estimateBytesPerTargetNode();
+            String subject = "datacenter " + migration.targetName();
+            String message = "Its diskSize is " + disk.toDiskString() + ", and each node gets ";
+            String remedy =
+                    "Raise diskSize or plan more nodes, so that a third of each disk stays free for compaction.";
+            if (share >= disk.bytes()) {
+                return Optional.of(
+                        PreflightCheck.blocker(subject, message + "about " + new ByteSize(share) + ".", remedy));
+            }
+            return share * COMPACTION_HEADROOM_FACTOR > (double) disk.bytes()
+                    ? Optional.of(PreflightCheck.warning(subject, message + "more than two thirds of that.", remedy))
+                    : Optional.empty();
+        });
+    }
+
     private static Stream<Finding> checkDiskSpace(DatacenterMigration migration, Topology topology) {
-        long bytesPerNode = migration.membersIn(migration.source()).stream()
-                        .mapToLong(member -> member.load().bytes())
-                        .sum()
-                / migration.target().nodeCount();
+        long bytesPerNode = migration.estimateBytesPerTargetNode();
         ByteSize requiredSpace = new ByteSize((long) (bytesPerNode * COMPACTION_HEADROOM_FACTOR));
         return migration.membersIn(migration.targetName()).stream()
                 .flatMap(member -> checkNodeDiskSpace(member, bytesPerNode, requiredSpace).stream());

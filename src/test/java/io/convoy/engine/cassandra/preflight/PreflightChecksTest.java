@@ -2,11 +2,14 @@ package io.convoy.engine.cassandra.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.ring.Topology;
+import io.convoy.engine.cassandra.ring.TopologyYaml;
 import io.convoy.inventory.model.CassandraCluster;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import io.convoy.migration.plan.model.Replication;
@@ -30,6 +33,39 @@ class PreflightChecksTest {
     void aHealthyRingHasNoBlockers() {
         assertThat(found(SampleTopologyBuilder.healthy(), TestClusters.orders()))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 100MiB, BLOCKER",
+        "true, 149MiB, WARNING",
+        "true, 150MiB,",
+        "false, 1000MiB, BLOCKER",
+        "false, 2GiB,"
+    })
+    void theDeclaredDisksMustHoldTheObservedOrDeclaredData(boolean isObserved, String disk, Severity expected) {
+        CassandraCluster cluster = TestClusters.orders(new TargetDatacenter(
+                TestClusters.targetInRacks(1, 1, 1).datacenter(),
+                Optional.of("dc_old"),
+                Optional.of(ByteSize.parse(disk))));
+        Optional<Topology> ring = Optional.of(TestClusters.ring()).filter(ignored -> isObserved);
+
+        assertThat(new PreflightChecks(TestClusters.POLICY)
+                        .collectFindings(CassandraClusterMigration.of(cluster, ring)))
+                .filteredOn(finding -> finding.message().contains("diskSize"))
+                .extracting(Finding::severity)
+                .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
+    }
+
+    @Test
+    void fewerReplicasNeedLessDiskSpace() {
+        Topology ring = TopologyYaml.replace(
+                SampleTopologyBuilder.healthy().build(), "sizeByKeyspace: {}", "sizeByKeyspace: {shop: 300MiB}");
+
+        assertThat(CassandraClusterMigration.of(TestClusters.orders(TestClusters.targetInOneRack(2)), Optional.of(ring))
+                        .firstMigration()
+                        .estimateBytesPerTargetNode())
+                .isEqualTo(ByteSize.parse("100MiB").bytes());
     }
 
     @ParameterizedTest
