@@ -17,8 +17,14 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
      * @param gcGraceSeconds how long the table's tombstones are kept
      * @param hasCdc whether change data capture is enabled
      * @param isView whether the table is a materialized view
+     * @param hasGlobalReadRepair whether {@code read_repair_chance} is above zero, which has no effect from 4.0 on
      */
-    public record Table(String name, long gcGraceSeconds, boolean hasCdc, boolean isView) {
+    public record Table(String name, long gcGraceSeconds, boolean hasCdc, boolean isView, boolean hasGlobalReadRepair) {
+
+        public Table(String name, long gcGraceSeconds, boolean hasCdc, boolean isView) {
+            this(name, gcGraceSeconds, hasCdc, isView, false);
+        }
+
         /** Returns whether the table's hints expire within a day, as they do after {@code gc_grace_seconds}. */
         public boolean hasShortLivedHints() {
             return gcGraceSeconds < Duration.ofDays(1).toSeconds();

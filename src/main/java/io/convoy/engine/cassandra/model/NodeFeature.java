@@ -14,6 +14,8 @@ public enum NodeFeature {
     PREVIEW_REPAIR(4, 0),
     /** The node can read its seeds again from its configuration file, and report them. */
     SEED_LIST(4, 0),
+    /** A read at a local consistency level stays in its datacenter, whatever {@code read_repair_chance} says. */
+    LOCAL_READ_REPAIR(4, 0),
     /** The node refuses a decommission while another one is running. */
     EXCLUSIVE_DECOMMISSION(4, 0),
     /** The list of client connections includes the application names that drivers send. */

@@ -4,6 +4,7 @@ import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.model.Cql;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.migration.plan.model.Finding;
@@ -36,6 +37,7 @@ final class KeyspaceChecks {
                 KeyspaceChecks::checkUnknownStrategy,
                 KeyspaceChecks::checkLocalStrategy,
                 KeyspaceChecks::checkChangeDataCapture,
+                KeyspaceChecks::checkGlobalReadRepair,
                 KeyspaceChecks::checkReplicasAlreadyInTarget,
                 KeyspaceChecks::checkRemovedDatacenters,
                 KeyspaceChecks::checkSimpleStrategy,
@@ -113,6 +115,24 @@ final class KeyspaceChecks {
                                         + " until the rebuild is done, if their version has this setting. Otherwise run the"
                                         + " reader of cdc_raw there from the start, and expect every row a second time. Then"
                                         + " approve the plan.")));
+    }
+
+    private static Stream<Finding> checkGlobalReadRepair(DatacenterMigration migration, Topology topology) {
+        if (migration.sourceHas(NodeFeature.LOCAL_READ_REPAIR)) {
+            return Stream.empty();
+        }
+        return topology.keyspaces().stream()
+                .filter(keyspace -> !keyspace.isSystem())
+                .flatMap(
+                        keyspace -> listMatchingTables(keyspace, Keyspace.Table::hasGlobalReadRepair).stream()
+                                .map(
+                                        tables -> PreflightCheck.warning(
+                                                formatSubject(keyspace.name()),
+                                                "read_repair_chance of " + tables
+                                                        + " is above 0. That share of the reads also goes to "
+                                                        + migration.targetName()
+                                                        + ", even at LOCAL_QUORUM, and can wait for its empty replicas.",
+                                                "Set read_repair_chance = 0 on these tables before the run. dclocal_read_repair_chance can stay.")));
     }
 
     private static Stream<Finding> checkReplicasAlreadyInTarget(DatacenterMigration migration, Topology topology) {

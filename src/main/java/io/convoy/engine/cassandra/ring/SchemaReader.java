@@ -131,7 +131,8 @@ public final class SchemaReader {
                 requireText(row, isView ? "view_name" : "table_name"),
                 row.getInt("gc_grace_seconds"),
                 cdcEnabled,
-                isView);
+                isView,
+                row.getColumnDefinitions().contains("read_repair_chance") && row.getDouble("read_repair_chance") > 0);
     }
 
     private static Replication parseReplication(Row row) {

@@ -36,6 +36,20 @@ class PreflightChecksTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"3.11.19, true, 1", "3.11.19, false, 0", "4.0.19, true, 0"})
+    void globalReadRepairIsReportedWhereItHasAnEffect(String version, boolean isSet, int findings) {
+        SampleTopologyBuilder ring = allRun(version)
+                .withKeyspaces(new Keyspace(
+                        "shop",
+                        TestClusters.perDatacenter("dc_old", 3),
+                        List.of(new Keyspace.Table("carts", 864_000, false, false, isSet))));
+
+        assertThat(found(ring, TestClusters.orders()))
+                .filteredOn(finding -> finding.message().contains("read_repair_chance of carts"))
+                .hasSize(findings);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "true, 100MiB, BLOCKER",
         "true, 149MiB, WARNING",
