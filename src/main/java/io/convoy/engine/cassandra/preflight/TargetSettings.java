@@ -40,6 +40,20 @@ public final class TargetSettings {
             "AlibabaCloudSnitch", Set.of("alibaba", "aliyun"),
             "CloudstackSnitch", Set.of("cloudstack"));
 
+    /**
+     * The values in which the {@code cassandra.yaml} that ships with 3.11 differs from the built-in defaults, and which
+     * its nodes do not report. An order replaces that file.
+     */
+    private static final Map<String, String> SHIPPED_SETTINGS = Map.of(
+            "disk_failure_policy",
+            "stop",
+            "internode_compression",
+            "dc",
+            "inter_dc_tcp_nodelay",
+            "false",
+            "gc_warn_threshold_in_ms",
+            "1000");
+
     private static final int MAX_SEEDS = 3;
     private static final int DEFAULT_NUM_TOKENS = 16;
 
@@ -74,6 +88,9 @@ public final class TargetSettings {
         settings.putAll(plannedSettings());
         settings.putAll(chosenSettings());
         settings.putAll(rackFileSettings());
+        if (sourceSettings.isUnreported("disk_failure_policy")) {
+            SHIPPED_SETTINGS.forEach(settings::putIfAbsent);
+        }
         if (sourceSettings.isUnreported("commitlog_sync") && !settings.containsKey("commitlog_sync")) {
             // Cassandra does not start without this setting. These are the values in its own template.
             settings.put("commitlog_sync", "periodic");

@@ -72,6 +72,19 @@ class OrdinaryClusterPlanTest {
     }
 
     @Test
+    void unreportedSettingsGetTheShippedValuesUnlessTheyAreChosen() {
+        ChangePlan unreported = plan(oldRing("3.11.19"), choosing(Map.of("internode_compression", "all")));
+        ChangePlan reported = plan(ring(withAuthentication("disk_failure_policy=ignore")), Provisioning.DEFAULT);
+
+        assertThat(steps(unreported, ProvisionNodes.class).get(0).settings())
+                .containsEntry("disk_failure_policy", "stop")
+                .containsEntry("inter_dc_tcp_nodelay", "false")
+                .containsEntry("internode_compression", "all");
+        assertThat(steps(reported, ProvisionNodes.class).get(0).settings())
+                .doesNotContainEntry("disk_failure_policy", "stop");
+    }
+
+    @Test
     void aClusterWithoutAuthenticationGetsNoAdviceOnItsRoles() {
         SampleTopologyBuilder ring = ring(withoutAuthentication())
                 .withKeyspaces(TestClusters.keyspace("system_auth", TestClusters.perDatacenter("dc_old", 1)));
