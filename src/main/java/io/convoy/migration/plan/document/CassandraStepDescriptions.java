@@ -316,8 +316,8 @@ final class CassandraStepDescriptions {
                                     ? ". Only ranges with a replica that may have missed a write since the last comparison"
                                             + " are compared."
                                     : "."),
-                    s -> "nodetool repair --full --preview" + inDcOptions(List.of(s.source(), s.datacenter()))
-                            + " -- KEYSPACE",
+                    s -> "CONSISTENCY LOCAL_QUORUM and the same SELECT in cqlsh, on a node of " + s.source()
+                            + " and on one of " + s.datacenter(),
                     new ClientImpact(
                             "Every node reads its data once to build Merkle trees, as for a repair. Where replicas disagree, reading and repairing single rows can bring deleted ones back."),
                     ResidualRisk.NONE),

@@ -14,6 +14,7 @@ import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.plan.document.PlanMarkdown;
 import io.convoy.migration.plan.model.CassandraStep.CheckSeeds;
 import io.convoy.migration.plan.model.CassandraStep.EnsureSuperuser;
 import io.convoy.migration.plan.model.CassandraStep.ExtendRoles;
@@ -69,6 +70,13 @@ class OrdinaryClusterPlanTest {
             assertThat(old.version()).isEqualTo("5.0.9");
             assertThat(old.ports()).hasValue(Map.of("cql", 9142));
         });
+    }
+
+    @Test
+    void aPlanFor311OffersNoPreviewRepair() {
+        assertThat(PlanMarkdown.render(plan(oldRing("3.11.19"), Provisioning.DEFAULT)))
+                .contains("CONSISTENCY LOCAL_QUORUM")
+                .doesNotContain("--preview");
     }
 
     @Test
