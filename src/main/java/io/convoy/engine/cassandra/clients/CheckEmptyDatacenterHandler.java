@@ -123,12 +123,13 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
                 .toList();
         return awaitedClients.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Outcome.waiting(
+                : Optional.of(Outcome.countingDown(
                         "Watches for " + DurationText.format(requiredWait) + " whether "
                                 + ClientMessages.joinFirstItems(awaitedClients)
                                 + " will use " + step.datacenter()
                                 + ": a driver tries a node again only some time after it refused the login",
-                        ClientCheckIntervals.POLL_INTERVAL));
+                        ClientCheckIntervals.POLL_INTERVAL,
+                        context.now()));
     }
 
     private static Outcome toDoneOutcome(String datacenter, ClientActivityLog log) {

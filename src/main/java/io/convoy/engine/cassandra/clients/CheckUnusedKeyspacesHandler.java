@@ -124,10 +124,12 @@ final class CheckUnusedKeyspacesHandler
             return obstacle;
         }
         if (usage.since().isAfter(start) || sample.nodes().isEmpty()) {
-            return Optional.of(Outcome.waiting(
-                    "Watches the request counters of " + step.datacenter() + " for "
-                            + DurationText.format(step.apart()),
-                    ClientCheckIntervals.POLL_INTERVAL));
+            String detail = "Watches the request counters of " + step.datacenter() + " for "
+                    + DurationText.format(step.apart());
+            return Optional.of(
+                    sample.nodes().isEmpty()
+                            ? Outcome.waiting(detail, ClientCheckIntervals.POLL_INTERVAL)
+                            : Outcome.countingDown(detail, ClientCheckIntervals.POLL_INTERVAL, context.now()));
         }
         context.notes().put(noteKey(step), new Usage(usage.since(), usage.at(), usage.counts(), exposed));
         return Optional.empty();

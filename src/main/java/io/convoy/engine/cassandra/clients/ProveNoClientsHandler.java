@@ -136,7 +136,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
                                         + ClientMessages.formatRequestCounts(log.requests())
                                         + ". It connects only briefly, like a periodic job, or sends hardly more than heartbeats."),
                         pollDelay)
-                : Outcome.waiting(message, pollDelay);
+                : Outcome.countingDown(message, pollDelay, log.latest().taken());
     }
 
     private static Outcome toDoneOutcome(

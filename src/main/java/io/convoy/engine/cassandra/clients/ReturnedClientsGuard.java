@@ -122,9 +122,10 @@ final class ReturnedClientsGuard implements DeletionGuard {
         Optional<Outcome> awaitEnd(String datacenter, Instant now) {
 
             return now.isBefore(end)
-                    ? Optional.of(Outcome.waiting(
+                    ? Optional.of(Outcome.countingDown(
                             "Checks until " + DurationText.formatInstant(end) + " that no client uses " + datacenter,
-                            ClientCheckIntervals.pollDelayUntil(end, now)))
+                            ClientCheckIntervals.pollDelayUntil(end, now),
+                            now))
                     : Optional.empty();
         }
     }

@@ -126,10 +126,11 @@ class StopServiceHandler implements StepHandler<StopService, MirrorCatchUp.Mark>
         ServiceOutage outage = context.notes().find(noteKey).orElseGet(() -> new ServiceOutage(context.now()));
         context.notes().put(noteKey, outage);
         return context.now().isBefore(outage.since().plus(MIN_OUTAGE))
-                ? Optional.of(Outcome.waiting(
+                ? Optional.of(Outcome.countingDown(
                         "The " + service.describe() + " refuses connections. It counts as stopped after "
                                 + DurationText.format(MIN_OUTAGE),
-                        ServiceBaseline.POLL_INTERVAL))
+                        ServiceBaseline.POLL_INTERVAL,
+                        context.now()))
                 : Optional.empty();
     }
 }

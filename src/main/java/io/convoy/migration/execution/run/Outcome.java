@@ -5,6 +5,7 @@ import io.convoy.migration.execution.condition.ConditionCode;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -190,6 +191,11 @@ public sealed interface Outcome {
 
     static Outcome waiting(String detail, Duration checkAgainAfter) {
         return new Waiting(Progress.unmeasured(detail), checkAgainAfter);
+    }
+
+    /** Creates a wait of a fixed length, in which the passing of time is the progress. */
+    static Outcome countingDown(String detail, Duration checkAgainAfter, Instant now) {
+        return new Waiting(Progress.unmeasured(detail).withAdvancedAt(now), checkAgainAfter);
     }
 
     static Outcome retry(ConditionCode code, String reason) {

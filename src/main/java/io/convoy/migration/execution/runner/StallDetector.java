@@ -38,7 +38,10 @@ final class StallDetector {
     }
 
     static Duration stallThreshold(PlannedStep plannedStep) {
-        Duration threshold = plannedStep.expected().dividedBy(EXPECTED_DURATION_DIVISOR);
+        Duration threshold = plannedStep
+                .expected()
+                .dividedBy(EXPECTED_DURATION_DIVISOR)
+                .plus(plannedStep.estimateTimeWithoutProgress());
         return threshold.compareTo(MIN_THRESHOLD) < 0 ? MIN_THRESHOLD : threshold;
     }
 }

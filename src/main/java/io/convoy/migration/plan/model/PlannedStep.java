@@ -21,4 +21,13 @@ public record PlannedStep(
             throw new IllegalArgumentException("Step " + id + ": its limit is at least its expected duration");
         }
     }
+
+    /** Returns how long healthy work may show no progress. Nodes start and stop side by side, so all finish late. */
+    public Duration estimateTimeWithoutProgress() {
+        StepTraits traits = apply.traits();
+        return traits.find(StepTrait.AddsNodes.class).isPresent()
+                        || traits.find(StepTrait.RetiresNodes.class).isPresent()
+                ? expected
+                : Duration.ZERO;
+    }
 }

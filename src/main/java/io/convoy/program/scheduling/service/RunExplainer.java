@@ -55,15 +55,20 @@ final class RunExplainer {
                 .flatMap(report -> report.attempts().stream())
                 .filter(candidate -> candidate.direction() == run.state().currentDirection())
                 .noneMatch(candidate -> isLongAgo(candidate.startedAt()));
+        Duration allowance = step.map(report -> report.planned().estimateTimeWithoutProgress())
+                .orElse(Duration.ZERO);
         this.isIdle = hasFault
-                || (!isSimulated && !isYoung && attempt.filter(this::isStuck).isPresent());
+                || (!isSimulated
+                        && !isYoung
+                        && attempt.filter(latest -> isStuck(latest, allowance)).isPresent());
     }
 
     /** The attempts are read after the run, so its step may be done already. */
-    private boolean isStuck(Attempt attempt) {
+    private boolean isStuck(Attempt attempt, Duration allowance) {
         return attempt.result()
                 .map(Attempt.Result.FAILED::equals)
-                .orElse(attempt.setbacks().looks() > 0 || isLongAgo(attempt.movedAt()));
+                .orElse(attempt.setbacks().looks() > 0
+                        || isLongAgo(attempt.movedAt().plus(allowance)));
     }
 
     private boolean isLongAgo(Instant time) {

@@ -8,6 +8,7 @@ import static io.convoy.program.scheduling.triage.Triage.TriageVerdict.YES;
 import io.convoy.common.base.Texts;
 import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RestoredRecord;
@@ -80,8 +81,15 @@ public final class RunSignals {
         if (conditions.stream().anyMatch(condition -> condition.concern() == Concern.CLIENTS_AND_DATA)) {
             return NO.because("Both clients and data are in danger until this is corrected.");
         }
-        if (assessData().verdict() != NO) {
+        if (conditions.stream()
+                .anyMatch(condition -> condition.concern().includesData() && condition.effect() != Effect.WAIT)) {
             return POSSIBLY.because("First rule out the risk to the data.");
+        }
+        TriageAnswer data = assessData();
+        if (data.verdict() != NO) {
+            return POSSIBLY.because(
+                    (data.verdict() == UNKNOWN ? "Convoy cannot tell. " : "Convoy is still working on it. ")
+                            + data.reason());
         }
         String freeze = outline().isFrozenBefore(facts.state().step())
                 ? " Jobs that drop or truncate tables may have to wait meanwhile."

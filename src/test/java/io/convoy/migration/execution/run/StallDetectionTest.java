@@ -13,6 +13,7 @@ import io.convoy.migration.execution.runner.ClaimedStep;
 import io.convoy.migration.execution.runner.Settlement;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.JsonStepMemory;
+import io.convoy.migration.plan.document.SampleValues;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
@@ -53,6 +54,34 @@ class StallDetectionTest {
     }
 
     @Test
+    void aFixedWaitAdvancesWithTheClock() {
+        Attempt attempt = attempt();
+        for (Instant now : List.of(NOON, minutes(2))) {
+            Outcome.Waiting wait = (Outcome.Waiting) Outcome.countingDown("Watches", Duration.ofSeconds(2), now);
+            attempt = settle(attempt, wait.progress(), now).attempt();
+        }
+
+        assertThat(attempt.movedAt()).isEqualTo(minutes(2));
+    }
+
+    @Test
+    void startingNodesStallOnlyAfterTheirExpectedTime() {
+        PlannedStep step = new PlannedStep(
+                STEP.id(),
+                "phase",
+                "Start",
+                SampleValues.of(GeneralStep.ProvisionNodes.class),
+                STEP.undo(),
+                "because",
+                STEP.expected(),
+                STEP.limit());
+        Attempt waiting = attempt().withProgress(half(), NOON);
+
+        assertThat(settle(step, waiting, half(), minutes(59)).auditAction()).isEmpty();
+        assertThat(settle(step, waiting, half(), minutes(67)).auditAction()).contains("step.stalled");
+    }
+
+    @Test
     void aSecondStallAfterProgressIsReportedAgain() {
         Settlement stalled = settle(attempt().withProgress(half(), NOON), half(), minutes(7));
         Settlement moving = settle(stalled.attempt(), Progress.of("6 of 10 GiB", 0.6, List.of()), minutes(8));
@@ -73,7 +102,11 @@ class StallDetectionTest {
     }
 
     private static Settlement settle(Attempt attempt, Progress progress, Instant now) {
-        ChangePlan plan = new ChangePlan("demo", ORDERS, "test", "", List.of(), List.of(), List.of(STEP));
+        return settle(STEP, attempt, progress, now);
+    }
+
+    private static Settlement settle(PlannedStep step, Attempt attempt, Progress progress, Instant now) {
+        ChangePlan plan = new ChangePlan("demo", ORDERS, "test", "", List.of(), List.of(), List.of(step));
         Run run = new Run(
                 RunId.random(),
                 ORDERS,
@@ -88,7 +121,7 @@ class StallDetectionTest {
         ClaimedStep claimedStep = new ClaimedStep(
                 run,
                 plan,
-                STEP,
+                step,
                 Direction.FORWARD,
                 attempt,
                 new JsonStepMemory(Optional.empty()),

@@ -18,6 +18,7 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.store.RunReport.StepReport;
 import io.convoy.migration.execution.store.RunReport.StepStatus;
+import io.convoy.migration.plan.document.SampleValues;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunExplainerTest {
 
@@ -51,6 +54,22 @@ class RunExplainerTest {
         assertThat(why.keptBy()).isEmpty();
         assertThat(why.reason()).isEqualTo("It is moving, at step 010-copy, Title: 41 of 96 ranges");
         assertThat(why.expectedRelease()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80, true", "160, false"})
+    void startingNodesAreMovingForTheirExpectedTime(int seconds, boolean isMoving) {
+        PlannedStep start = SamplePlans.step(
+                "010-start", SampleValues.of(GeneralStep.ProvisionNodes.class), Undo.none("They stay."));
+        Attempt attempt = Attempt.begin(start.id(), Direction.FORWARD, 1, 0, NOW.minusSeconds(seconds));
+
+        Explanation why = RunExplainer.explain(
+                run(new RunState.Running(0)),
+                Optional.of(new StepReport(start, StepStatus.UNDER_WAY, List.of(attempt))),
+                Optional.empty(),
+                List.of());
+
+        assertThat(why.moving()).isEqualTo(isMoving);
     }
 
     @Test

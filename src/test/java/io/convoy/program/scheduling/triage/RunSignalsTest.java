@@ -33,6 +33,23 @@ class RunSignalsTest {
     }
 
     @Test
+    void onlyAReportedRiskThatConvoyDoesNotHandleMustBeRuledOut() {
+        NetworkStatus.recordCheck(rig.notes, List.of(), false, NOW);
+        assertThat(rig.read(Condition.Audience.FLEET).assessWaiting().reason())
+                .contains("No check of the servers")
+                .doesNotContain("risk");
+
+        Condition drift = RunCode.CLUSTER_DRIFTED.toCondition("A keyspace is new");
+        rig.report(List.of(drift.withEffect(Effect.WAIT)));
+        assertThat(rig.read(Condition.Audience.FLEET).assessWaiting().reason())
+                .contains(drift.text())
+                .doesNotContain("risk");
+
+        rig.report(List.of(drift));
+        assertThat(rig.read(Condition.Audience.FLEET).assessWaiting().reason()).contains("risk");
+    }
+
+    @Test
     void anUnclassifiedFailureIsUnknownAlsoIfAnEarlierReleaseStoredIt() {
         rig.state = rig.state.needsAttention("No space left on device");
         assertThat(rig.assess()).containsExactly(UNKNOWN, UNKNOWN, POSSIBLY);
