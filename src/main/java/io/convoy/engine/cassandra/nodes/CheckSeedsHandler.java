@@ -86,7 +86,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         Ring ring = Ring.of(clusterConnections);
         if (!reportsSeeds(clusterConnections, ring.peers())) {
             return Outcome.done(
-                    "Follow-up: this version of Cassandra does not report its seeds, so they were not checked. On every node, "
+                    "Follow-up: this version of Cassandra does not report its seeds, so they were not checked. Where it is not done yet,  "
                             + describeSeedChange(ring.peers())
                             + ", and remove auto_bootstrap and initial_token from that file and from its template");
         }
@@ -110,10 +110,18 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
             List<Peer> staying = Ring.of(clusterConnections).peers().stream()
                     .filter(peer -> !leavingDatacenters.contains(peer.datacenter()))
                     .toList();
-            Map<String, StartupSettings> settings = reportsSeeds(clusterConnections, staying)
-                    ? readAll(clusterConnections, staying).results()
-                    : Map.of();
-            request = updateOrRequestSeeds(staying, settings, clusterConnections.directory(), context);
+            boolean reportsSeeds = reportsSeeds(clusterConnections, staying);
+            Map<String, StartupSettings> settings =
+                    reportsSeeds ? readAll(clusterConnections, staying).results() : Map.of();
+            // A node that is its own single seed reports that only after a restart.
+            boolean isChangeVisible = reportsSeeds && staying.size() > 1;
+            request = updateOrRequestSeeds(
+                    provisioners.provisionerFor(context.cluster()).findSeedUpdater(),
+                    staying,
+                    settings,
+                    isChangeVisible,
+                    clusterConnections.directory(),
+                    context);
         }
         if (request.isEmpty()) {
             context.notes().put(CLEARANCE_KEY, new SeedClearance(context.confirmation()));
@@ -121,21 +129,29 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         return request;
     }
 
-    private Optional<Outcome> updateOrRequestSeeds(
-            List<Peer> staying, Map<String, StartupSettings> settings, NodeDirectory directory, StepContext context) {
-        Optional<SeedUpdater> updater =
-                provisioners.provisionerFor(context.cluster()).findSeedUpdater();
+    /** The provisioner's success suffices only where the nodes cannot show the change. */
+    static Optional<Outcome> updateOrRequestSeeds(
+            Optional<SeedUpdater> updater,
+            List<Peer> staying,
+            Map<String, StartupSettings> settings,
+            boolean isChangeVisible,
+            NodeDirectory directory,
+            StepContext context) {
         String acceptCommand = OperatorAcceptance.of(context).command();
         if (updater.isEmpty()) {
-            return requestStayingSeeds(staying, settings, Optional.empty(), acceptCommand);
+            return requestStayingSeeds(staying, settings, isChangeVisible, Optional.empty(), acceptCommand);
         }
         List<String> seeds = suggestSeeds(staying);
         List<NodeOrder> orders = listWithoutStayingSeed(staying, settings).stream()
                 .map(peer -> SeedUpdates.createOrder(peer, seeds, directory, context.cluster()))
                 .toList();
         SeedUpdates updates = new SeedUpdates(updater.get(), context);
-        return updates.advance(orders)
-                .or(() -> requestStayingSeeds(staying, settings, updates.describeFirstFailure(orders), acceptCommand));
+        return updates.advance(orders).or(() -> {
+            Optional<String> failure = updates.describeFirstFailure(orders);
+            return isChangeVisible || failure.isPresent()
+                    ? requestStayingSeeds(staying, settings, isChangeVisible, failure, acceptCommand)
+                    : Optional.empty();
+        });
     }
 
     private static List<Peer> listWithoutStayingSeed(List<Peer> staying, Map<String, StartupSettings> settingsByNode) {
@@ -151,6 +167,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
     static Optional<Outcome> requestStayingSeeds(
             List<Peer> staying,
             Map<String, StartupSettings> settingsByNode,
+            boolean isChangeVisible,
             Optional<String> updateFailure,
             String acceptCommand) {
         String nodes = listWithoutStayingSeed(staying, settingsByNode).stream()
@@ -167,12 +184,13 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                         "Does each of these nodes have a seed that stays?",
                         List.of(
                                 "On " + nodes + ", " + describeSeedChange(staying)
-                                        + ". Convoy has the nodes reload the list, and continues by itself."
+                                        + "."
                                         + updateFailure
                                                 .map(failure -> " " + failure)
                                                 .orElse(""),
-                                "Convoy cannot see the change on Cassandra 3.11, on a node that does not answer, or on"
-                                        + " a node that is its own single seed until it restarts. To continue anyway: "
+                                (isChangeVisible
+                                                ? "Convoy has the nodes reload the list, and continues by itself. If a node does not answer, continue with: "
+                                                : "Convoy cannot see the change on Cassandra 3.11 or on a single node. Confirm it with: ")
                                         + acceptCommand)),
                 POLL_INTERVAL));
     }

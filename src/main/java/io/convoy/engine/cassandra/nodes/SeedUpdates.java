@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Has the provisioner update the seeds of some nodes, a few at a time. Its answer proves nothing, so the caller reads the
- * seeds from the nodes afterwards.
+ * Has the provisioner update the seeds of some nodes, a few at a time. The caller reads the seeds afterwards from
+ * the nodes that report them.
  */
 record SeedUpdates(SeedUpdater updater, StepContext context) {
 

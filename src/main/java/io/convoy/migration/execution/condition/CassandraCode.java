@@ -151,7 +151,7 @@ public enum CassandraCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.SCHEDULE,
             "Edit the seed lists",
-            "Give each named node a seed that stays. Convoy has the nodes reload their lists."),
+            "Give each named node a seed that stays. On 3.11 or a single node, then confirm it with `convoy answer`."),
 
     SNAPSHOT_MISSING(
             Effect.NEED_PERSON,

@@ -15,10 +15,17 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NodeDirectory;
 import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.execution.run.StepDriver;
+import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.CassandraStep.CheckOwnership;
 import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.VerifySettings;
+import io.convoy.migration.provision.ProvisionState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +75,44 @@ class NewNodeChecksTest {
         assertThat(evidence(verify(withAuthentication(), Map.of(), Optional.of(node))))
                 .filteredOn(line -> line.contains("difference:"))
                 .containsExactly("Other difference: new-1: read_request_timeout is 9s, expected 5000ms");
+    }
+
+    @Test
+    void theProvisionersSuccessSufficesOnlyWhereNodesCannotShowTheirSeeds() {
+        ProvisionState success = new ProvisionState.Present("127.0.2.1");
+
+        assertThat(updateSeeds(success, false)).isEmpty();
+        assertThat(updateSeeds(success, true)).get().asString().contains("continues by itself");
+        assertThat(updateSeeds(new ProvisionState.Failed("read-only"), false))
+                .get()
+                .asString()
+                .contains("read-only", "convoy answer")
+                .doesNotContain("by itself");
+    }
+
+    private static Optional<Outcome> updateSeeds(ProvisionState answer, boolean isChangeVisible) {
+        RunNotes notes = JsonNotes.empty();
+        Optional<Outcome> outcome = Optional.empty();
+        for (int poll = 0; poll < 3; poll++) {
+            Instant now = Instant.ofEpochSecond(poll * 100L);
+            outcome = CheckSeedsHandler.updateOrRequestSeeds(
+                    Optional.of(order -> answer),
+                    List.of(peer("127.0.2.1", "dc_new"), peer("127.0.2.2", "dc_new")),
+                    Map.of(),
+                    isChangeVisible,
+                    new NodeDirectory(TestClusters.orders(), new FakeHosts()),
+                    new StepContext(
+                            StepDriver.RUN,
+                            StepDriver.STEP,
+                            RunState.Direction.FORWARD,
+                            TestClusters.orders(),
+                            1,
+                            now,
+                            now,
+                            Optional.empty(),
+                            notes));
+        }
+        return outcome;
     }
 
     @Test
@@ -159,14 +204,18 @@ class NewNodeChecksTest {
 
         assertThat(List.of(Map.of("127.0.2.1", bothSides, "127.0.2.2", oldSeed), Map.of("127.0.2.1", bothSides)))
                 .allSatisfy(seeds -> assertThat(
-                                CheckSeedsHandler.requestStayingSeeds(staying, seeds, Optional.empty(), "answer"))
+                                CheckSeedsHandler.requestStayingSeeds(staying, seeds, true, Optional.empty(), "answer"))
                         .get()
                         .isInstanceOfSatisfying(Outcome.NeedsOperator.class, asking -> assertThat(List.of(
                                         asking.request().title().orElseThrow(),
                                         asking.request().describeQuestion()))
                                 .allMatch(text -> text.contains("seed"))));
         assertThat(CheckSeedsHandler.requestStayingSeeds(
-                        staying, Map.of("127.0.2.1", bothSides, "127.0.2.2", bothSides), Optional.empty(), "answer"))
+                        staying,
+                        Map.of("127.0.2.1", bothSides, "127.0.2.2", bothSides),
+                        true,
+                        Optional.empty(),
+                        "answer"))
                 .isEmpty();
     }
 
