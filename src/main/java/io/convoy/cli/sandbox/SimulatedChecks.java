@@ -26,12 +26,12 @@ class SimulatedChecks implements AftercareCheck {
                     "a snapshot was restored, and its rows match"),
             new Check(
                     "monitoring",
-                    "Monitoring covers the new nodes",
+                    "Monitoring of the new nodes",
                     false,
                     Duration.ZERO,
                     "the new nodes are scraped, and every query has data for them"),
-            new Check("seeds", "No node lists an old seed", true, Duration.ofHours(12), "every seed is in the ring"),
-            new Check("superuser", "Convoy's superuser is dropped", true, Duration.ofDays(4), "the role is dropped"));
+            new Check("seeds", "Removal of the old seeds", true, Duration.ofHours(12), "every seed is in the ring"),
+            new Check("superuser", "Removal of Convoy's superuser", true, Duration.ofDays(4), "the role is dropped"));
 
     private final SandboxMode sandbox;
 

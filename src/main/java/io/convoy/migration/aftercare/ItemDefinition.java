@@ -6,6 +6,7 @@ import java.time.Duration;
  * An aftercare item that an {@link AftercareCheck} asks for.
  *
  * @param id the item's name in URLs and commands, unique among the items of all checks
+ * @param title a noun phrase for the task; it is shown in every state, so it must not claim a result
  * @param instructions what the owner has to do, in a sentence or two
  * @param dueAfter the time from the item's creation to its due date
  */

@@ -59,7 +59,7 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
             Duration dueAfter = DUE_AFTER.plus(cluster.findKeepOldData().orElse(Duration.ZERO));
             items.add(new ItemDefinition(
                     "volumes",
-                    "The old machines and volumes are released",
+                    "Release of the old machines and volumes",
                     precondition
                             + "Check at your provider that no machine, volume or snapshot of these nodes is still billed: "
                             + describe(nodes.retired()) + ".",
@@ -68,7 +68,7 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
 
             items.add(new ItemDefinition(
                     "dns-names",
-                    "No DNS name leads to an old node",
+                    "Cleanup of the old DNS names",
                     precondition + describeDnsTask(listOldNames(cluster)),
                     dueAfter,
                     listNamesToCheck(cluster).isEmpty()
@@ -78,7 +78,7 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
         if (cluster.keepsSource()) {
             items.add(new ItemDefinition(
                     "old-topics",
-                    "The source's owner has retired what has moved",
+                    "Retirement of what has moved from the source",
                     "The old cluster still accepts records, which nothing copies. Revoke the moved clients' rights there now. Have its owner check that "
                             + describeOwnersTask(cluster),
                     DUE_AFTER,
@@ -88,7 +88,7 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                 .findFirst()
                 .ifPresent(left -> items.add(new ItemDefinition(
                         "helm-releases",
-                        "The old operators are uninstalled",
+                        "Removal of the old operators",
                         "When no other cluster needs them, uninstall these Helm releases on the old side: "
                                 + String.join(", ", left.releases())
                                 + ".",

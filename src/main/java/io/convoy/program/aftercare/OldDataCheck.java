@@ -60,7 +60,7 @@ final class OldDataCheck implements AftercareCheck {
         return cluster.findKeepOldData().stream()
                 .map(kept -> new ItemDefinition(
                         OldDataDeleter.ITEM,
-                        "The old data is deleted",
+                        "Deletion of the old data",
                         "The old nodes of "
                                 + String.join(", ", MovedNodes.of(cluster).retiredDatacenters())
                                 + " keep their data for " + DurationText.format(kept) + ". "

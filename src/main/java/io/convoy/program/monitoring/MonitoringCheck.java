@@ -52,7 +52,7 @@ class MonitoringCheck implements AftercareCheck {
                 ? List.of()
                 : List.of(new ItemDefinition(
                         name(),
-                        "Monitoring covers the new nodes",
+                        "Monitoring of the new nodes",
                         "Let Prometheus scrape the new nodes " + (cluster.keepsSource() ? "as well as" : "instead of")
                                 + " the old ones, and update the alert rules and dashboards.",
                         DUE_AFTER,

@@ -62,6 +62,7 @@ class OldDataCheckTest {
                         createContext(createCluster("i3.2xlarge")).cluster())
                 .get(0);
 
+        assertThat(item.title()).startsWith("Deletion of");
         assertThat(item.dueAfter()).hasDays(7);
         assertThat(item.start()).isEqualTo(ItemDefinition.Start.ON_REQUEST);
         assertThat(week.knownUsd()).isPositive();

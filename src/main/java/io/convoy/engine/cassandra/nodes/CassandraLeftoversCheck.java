@@ -55,7 +55,7 @@ final class CassandraLeftoversCheck implements AftercareCheck {
         findOwnRole(cluster)
                 .ifPresent(role -> items.add(new ItemDefinition(
                         SUPERUSER,
-                        "Convoy's superuser is dropped",
+                        "Removal of Convoy's superuser",
                         "When the repair has ended, run DROP ROLE " + role
                                 + ". Waive this item if Convoy keeps managing the cluster.",
                         SUPERUSER_DUE_AFTER,
@@ -63,13 +63,13 @@ final class CassandraLeftoversCheck implements AftercareCheck {
         if (cluster.listSteps(CassandraStep.CheckSeeds.class).findAny().isPresent()) {
             items.add(new ItemDefinition(
                     SEEDS,
-                    "No node lists an old seed",
+                    "Removal of the old seeds",
                     "Replace the old seeds with nodes that stay in every cassandra.yaml. No restart is needed.",
                     DUE_AFTER,
                     ItemDefinition.Start.AUTOMATIC));
             items.add(new ItemDefinition(
                     "node-template",
-                    "The node template is ready for further nodes",
+                    "Update of the node template",
                     "Remove auto_bootstrap: false, initial_token and the old seeds from your template of cassandra.yaml."
                             + " Otherwise a node that is added later joins without data.",
                     DUE_AFTER,

@@ -49,7 +49,7 @@ final class HandoverCheck implements AftercareCheck {
         return cluster.listSteps(KubernetesStep.HandOverCluster.class)
                 .map(step -> new ItemDefinition(
                         ITEM,
-                        "Helm or a GitOps tool manages the K8ssandraCluster",
+                        "Handover of the K8ssandraCluster to Helm or a GitOps tool",
                         "The evidence is the final resource " + step.name()
                                 + " as YAML. Put it into your chart or repository, and apply it. Do not use the plan's manifest, which names the old nodes. Convoy sees only a server-side apply; otherwise confirm this item.",
                         DUE_AFTER,

@@ -49,7 +49,7 @@ final class OldMetadataCheck implements AftercareCheck {
         return findOldMetadata(cluster).stream()
                 .map(old -> new ItemDefinition(
                         "zookeeper-path",
-                        "The old ZooKeeper path is deleted",
+                        "Deletion of the old ZooKeeper path",
                         "Delete " + old.describe()
                                 + " or, if no other cluster uses that ensemble, shut it down and confirm this item.",
                         DUE_AFTER,
