@@ -54,6 +54,7 @@ public final class PreflightChecks {
         List<PreflightCheck> checks = new ArrayList<>(List.of(SoftwareChecks::checkVersionSupported));
         checks.addAll(RingChecks.ALL);
         checks.addAll(SoftwareChecks.ALL);
+        checks.add(AutoRepairChecks::check);
         checks.addAll(WeakerProofChecks.ALL);
         checks.addAll(SourceSettingsChecks.ALL);
         checks.addAll(TargetConfigurationChecks.ALL);

@@ -5,6 +5,7 @@ import static io.convoy.engine.cassandra.settings.TestSettings.withoutAuthentica
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.ByteSize;
+import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
 import io.convoy.engine.cassandra.model.TestClusters;
@@ -70,6 +71,35 @@ class OrdinaryClusterPlanTest {
             assertThat(old.version()).isEqualTo("5.0.9");
             assertThat(old.ports()).hasValue(Map.of("cql", 9142));
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            repair_history      | true  | true  | {}                                                      | 0 | 0
+            auto_repair_history | false | true  | {}                                                      | 1 | 0
+            auto_repair_history | true  | true  | {full=Options{enabled=null, ignore_dcs=[]}}             | 1 | 3
+            auto_repair_history | true  | true  | {full=Options{enabled=false, ignore_dcs=[]}}            | 1 | 2
+            auto_repair_history | true  | false | {full=Options{enabled=true, ignore_dcs=[]}}             | 1 | 1
+            auto_repair_history | true  | false | {full=Options{enabled=false, view_repair_enabled=true}} | 1 | 0
+            auto_repair_history | true  | false | {"full": {"enabled": true}}                             | 1 | 1
+            """)
+    void theFlagOfAutomatedRepairWarnsAndEachScheduleBlocks(
+            String table, boolean hasScheduler, boolean global, String overrides, int warnings, int blockers) {
+        SampleTopologyBuilder ring = ring(withAuthentication(
+                        "auto_repair.enabled=" + hasScheduler,
+                        "auto_repair.global_settings.enabled=" + global,
+                        "auto_repair.repair_type_overrides=" + overrides))
+                .withKeyspaces(new Keyspace(
+                        "system_distributed",
+                        TestClusters.perDatacenter("dc_old", 3),
+                        List.of(new Keyspace.Table(table, 864_000, false, false))));
+
+        ChangePlan plan = plan(ring, Provisioning.DEFAULT);
+
+        assertThat(plan.findingsOf(Finding.Severity.WARNING))
+                .filteredOn(finding -> finding.message().contains("cassandra.autorepair.enable"))
+                .hasSize(warnings);
+        assertThat(blockers(plan)).hasSize(blockers).allMatch(blocker -> blocker.contains("setautorepairconfig"));
     }
 
     @Test
