@@ -2,12 +2,14 @@ package io.convoy.inventory.importer.syntax;
 
 import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.parser.Parser;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
  * The parser events of a YAML text, in document order. A syntax error becomes a {@code Refusal} that names its
@@ -29,7 +31,11 @@ record YamlEvents(String text, ProblemCollector problems) {
                 .setBufferSize(Math.min(MAX_BUFFER_SIZE, MIN_BUFFER_SIZE + text.length()))
                 .build();
         try {
-            new Parse(settings).parseString(text).forEach(consumer);
+            StreamReader reader = new StreamReader(settings, text);
+            Parser parser = new ParserImpl(settings, reader);
+            while (parseNextEvent(parser, reader)) {
+                consumer.accept(parser.next());
+            }
         } catch (MarkedYamlEngineException e) {
             throw problems.addAndReject(locate(e), describeError(e));
         } catch (ReaderException e) {
@@ -40,6 +46,17 @@ record YamlEvents(String text, ProblemCollector problems) {
         } catch (YamlEngineException e) {
             throw problems.addAndReject(
                     problems.rootLocation(1, 1), "This is not YAML 1.2: see the lines that begin with %");
+        }
+    }
+
+    /** Returns whether there is another event. The parser gives no location for an escape that it cannot convert. */
+    private boolean parseNextEvent(Parser parser, StreamReader reader) {
+        try {
+            return parser.hasNext();
+        } catch (IllegalArgumentException e) {
+            throw problems.addAndReject(
+                    problems.rootLocation(reader.getLine() + 1, reader.getColumn() + 1),
+                    "This is not YAML: an escape sequence is incomplete or names no character");
         }
     }
 

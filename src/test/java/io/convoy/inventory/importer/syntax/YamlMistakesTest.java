@@ -1,8 +1,11 @@
 package io.convoy.inventory.importer.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.convoy.common.base.Refusal;
 import io.convoy.inventory.importer.binding.TestFiles;
+import io.convoy.program.rules.document.ProgramSerializer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each mistake of {@code yaml-mistakes.txt} is put into {@code right.yaml}, and what is reported is compared to the letter.
@@ -51,6 +55,18 @@ class YamlMistakesTest {
     @Test
     void theFileWithoutMistakesIsRead() {
         assertThat(TestFiles.listProblems(RIGHT, ImportFormat.YAML)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "x", "x4", "u", "u12", "U", "UFFFFFFFF\"", "U00110000\""})
+    void aBrokenEscapeIsLocated(String escape) {
+        assertThat(TestFiles.listProblems(
+                        "apiVersion: convoy/v1\nkind: Inventory\nfleet: \"\\" + escape, ImportFormat.YAML))
+                .singleElement()
+                .asString()
+                .matches("(?s)3:1\\d  This is not YAML: .*");
+        assertThatThrownBy(() -> ProgramSerializer.parse("apiVersion: convoy/v1\nkind: \"\\" + escape))
+                .isInstanceOf(Refusal.class);
     }
 
     @ParameterizedTest
