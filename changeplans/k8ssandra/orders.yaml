@@ -12,11 +12,11 @@ findings:
   - severity: WARNING
     subject: keyspace system_distributed
     message: "It is on SimpleStrategy, which ignores datacenters. With replicas set per datacenter, rows belong on other nodes: reads may miss rows until the following repair has ended."
-    remedy: "The plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins and repairs it before and after. If clients cannot tolerate missing rows, change and repair it yourself at a quiet time, with the clients at consistency ALL, and plan again."
+    remedy: "The plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins and repairs it before and after."
   - severity: WARNING
     subject: keyspace system_traces
     message: "It is on SimpleStrategy, which ignores datacenters. With replicas set per datacenter, rows belong on other nodes: reads may miss rows until the following repair has ended."
-    remedy: "The plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins and repairs it before and after. If clients cannot tolerate missing rows, change and repair it yourself at a quiet time, with the clients at consistency ALL, and plan again."
+    remedy: "The plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins and repairs it before and after."
   - severity: WARNING
     subject: quiet time
     message: "Convoy lists only the clients that are connected now, and takes a few seconds without a request as the sign that all have moved. It misses a periodic job that does not run before the old replicas are withdrawn."
@@ -31,7 +31,7 @@ findings:
     remedy: "Nothing to do: the plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins; every row stays on the nodes where it is."
   - severity: NOTE
     subject: deleted rows
-    message: "Deleted rows can come back in archive, customers, orders, scratch, witness if a replica missed their deletion and was not repaired within gc_grace_seconds. The comparison's quorum reads and repairs copy such a row to other replicas, also in dc_old."
+    message: "Deleted rows can come back in archive, customers, orders, scratch, witness if a replica missed their deletion and was not repaired within gc_grace_seconds. The copy brings such a row to a new replica. Like any quorum read, the sample can spread it in dc_old."
     remedy: "The move needs no repair first, and a repair would bring the same rows back. If deletions must hold, have the application repeat them."
   - severity: NOTE
     subject: client application/java
@@ -41,6 +41,10 @@ findings:
     subject: roles
     message: The superuser 'convoy_admin' remains after the run.
     remedy: Drop it when Convoy no longer manages this cluster.
+  - severity: NOTE
+    subject: stale rows
+    message: "Passes are repeated for at most 8 h before the cutover, and as long after the last pass. Where that does not suffice, moved clients can miss the writes that a later crash or lost node has kept from the new side, until the last pass has ended. A joint failure of new nodes after that pass is the cluster's own risk."
+    remedy: The cutover's question names such events. Restart no node between the pass and the cutover if an application cannot tolerate stale rows.
 facts:
   - name: kubernetes.old
     value: orders/orders of context old
@@ -922,15 +926,15 @@ steps:
         - orders
         - scratch
         - witness
-      concurrency: 1
+      concurrency: 3
       longestFreeze: PT2H
     undo:
       step:
         step: deliver-hints
         datacenter: dc_new
-      why: "The new nodes first deliver their hints. If the run had passed the comparison, both sides are also compared before each keyspace loses its new replicas."
-    why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, only the later comparison finds it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 1 of 3 nodes at a time, each at 24MiB a second."
-    expected: PT30S
+      why: "The new nodes first deliver their hints. If clients may have written there, the old replicas also run a pass before each keyspace loses its new replicas."
+    why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, a later pass brings it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 3 of 3 nodes at a time, each at 24MiB a second."
+    expected: PT10S
     limit: PT15M
   - id: 390-release-schema
     phase: release
@@ -944,7 +948,7 @@ steps:
     limit: PT15M
   - id: 400-verify-dc_new
     phase: verification
-    title: Compare dc_new with dc_old
+    title: Compare a sample of dc_new with dc_old
     apply:
       step: verify-datacenter
       datacenter: dc_new
@@ -963,9 +967,9 @@ steps:
         apart: PT10S
         allowsIdlePools: true
       why: "This check has nothing to undo. But from here on a rollback removes replicas from dc_new, so it first checks that no client is left there."
-    why: "A successful rebuild does not prove that the data is complete: it reads one replica of each range, and reports success even when it streamed nothing. system_distributed and system_traces are left out, because every repair writes to them. Expected time: each node reads 170.7MiB at 32MiB a second, and half as long again for waiting for other nodes."
+    why: "A rebuild reports success even when it has streamed nothing. Convoy checks each node's size, and reads rows of every table for at most 1 h, unless 'compare' sets their share. Any doubt makes a pass due."
     expected: PT30S
-    limit: PT15M
+    limit: PT1H15M
   - id: 410-check-consistency
     phase: cutover
     title: Check the consistency levels that clients use
@@ -978,47 +982,9 @@ steps:
     why: "Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by the old nodes and a single new one. Once the old nodes have left, a quorum read of the new ones may miss it."
     expected: PT20S
     limit: PT168H
-  - id: 420-cutover
+  - id: 420-catch-up-dc_new
     phase: cutover
-    title: Move all clients from dc_old to dc_new
-    apply:
-      step: gate
-      question: Do all clients of orders use dc_new (contact points and local datacenter) and none of them dc_old any more?
-    undo:
-      step:
-        step: gate
-        question: Do all clients of orders use dc_old (contact points and local datacenter) and none of them dc_new any more?
-      why: "The clients move back to dc_old. It may lack writes that it missed meanwhile, so both sides are compared before dc_new loses any replica."
-    why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
-    expected: PT15M
-    limit: PT168H
-  - id: 430-prove-no-clients-dc_old
-    phase: cutover
-    title: Check that no client is left on dc_old
-    apply:
-      step: prove-no-clients
-      datacenter: dc_old
-      apart: PT10S
-      allowsIdlePools: true
-    undo:
-      why: This step changes nothing.
-    why: "A forgotten client keeps working until the old replicas are withdrawn, and then fails. The request counters also show a client that came and went. Convoy compares them again at the point of no return and before each keyspace is withdrawn."
-    expected: PT20S
-    limit: PT24H
-  - id: 440-deliver-hints-dc_old
-    phase: cutover
-    title: Wait until dc_old has delivered its hints
-    apply:
-      step: deliver-hints
-      datacenter: dc_old
-    undo:
-      why: This step changes nothing.
-    why: "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the old node leaves."
-    expected: PT40S
-    limit: PT24H
-  - id: 450-verify-again-dc_new
-    phase: cutover
-    title: Compare dc_new with dc_old again
+    title: Pull what dc_new has missed since the copy
     apply:
       step: verify-datacenter
       datacenter: dc_new
@@ -1031,12 +997,72 @@ steps:
         - scratch
         - witness
       again: true
+      passBudget: PT8H
+    undo:
+      why: This step changes only the new replicas.
+    why: "If anything that can lose a write has happened, such as a restart, one pass runs: each new replica pulls from its sources, and nothing is streamed to dc_old. The pass is repeated only while all fit into 8 h, after a counted loss, or for tables with transactions. A table whose gc_grace_seconds an outage has outlasted is first emptied in dc_new."
+    expected: PT30S
+    limit: PT168H
+  - id: 430-cutover
+    phase: cutover
+    title: Move all clients from dc_old to dc_new
+    apply:
+      step: gate
+      question: Do all clients of orders use dc_new (contact points and local datacenter) and none of them dc_old any more?
+    undo:
+      step:
+        step: gate
+        question: Do all clients of orders use dc_old (contact points and local datacenter) and none of them dc_new any more?
+      why: "The clients move back to dc_old. It may lack writes that it missed meanwhile, so it runs a pass before dc_new loses any replica."
+    why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
+    expected: PT15M
+    limit: PT168H
+  - id: 440-prove-no-clients-dc_old
+    phase: cutover
+    title: Check that no client is left on dc_old
+    apply:
+      step: prove-no-clients
+      datacenter: dc_old
+      apart: PT10S
+      allowsIdlePools: true
     undo:
       why: This step changes nothing.
-    why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. Only the ranges of nodes with lost hints are compared, and the tables that hints do not cover, such as counters. An old node that was restarted may have forgotten hints: then each keyspace is compared in full immediately before its withdrawal."
+    why: "A forgotten client keeps working until the old replicas are withdrawn, and then fails. The request counters also show a client that came and went. Convoy compares them again at the point of no return and before each keyspace is withdrawn."
+    expected: PT20S
+    limit: PT24H
+  - id: 450-deliver-hints-dc_old
+    phase: cutover
+    title: Wait until dc_old has delivered its hints
+    apply:
+      step: deliver-hints
+      datacenter: dc_old
+    undo:
+      why: This step changes nothing.
+    why: "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the old node leaves."
+    expected: PT40S
+    limit: PT24H
+  - id: 460-verify-again-dc_new
+    phase: cutover
+    title: Run the last pass to dc_new
+    apply:
+      step: verify-datacenter
+      datacenter: dc_new
+      source: dc_old
+      keyspaces:
+        - system_auth
+        - archive
+        - customers
+        - orders
+        - scratch
+        - witness
+      again: true
+      passBudget: PT8H
+    undo:
+      why: This step changes only the new replicas.
+    why: "All clients have left, so the old side's writes are final. This pass always runs, and gives the new replicas whatever a quorum of the old ones has. Later events get 8 h for further passes. Each node is expected to read its data at 32MiB a second."
     expected: PT30S
-    limit: PT15M
-  - id: 460-point-of-no-return
+    limit: PT168H
+  - id: 470-point-of-no-return
     phase: point of no return
     title: Give up the rollback to dc_old
     apply:
@@ -1047,7 +1073,7 @@ steps:
     why: Up to here the run can be rolled back. The next step makes the data of dc_old stale. Convoy first checks that the plan moves every keyspace that has replicas there.
     expected: PT15M
     limit: PT168H
-  - id: 470-snapshot-dc_old
+  - id: 480-snapshot-dc_old
     phase: retirement
     title: Take a snapshot on the nodes of dc_old
     apply:
@@ -1058,7 +1084,7 @@ steps:
     why: "The old data is kept (target.keepOldData). Without a snapshot, a cleanup or a dropped table could still remove it from the old nodes."
     expected: PT1M
     limit: PT15M
-  - id: 480-detach-orders
+  - id: 490-detach-orders
     phase: retirement
     title: Remove the old datacenters from orders
     apply:
@@ -1069,7 +1095,7 @@ steps:
     why: "As long as externalDatacenters names dc_old, the new operator gives it back its replicas of system_auth after every change."
     expected: PT10S
     limit: PT15M
-  - id: 490-shrink-system_auth
+  - id: 500-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -1085,7 +1111,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 500-withdraw-system_distributed
+  - id: 510-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -1100,7 +1126,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 510-withdraw-system_traces
+  - id: 520-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -1115,7 +1141,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 520-withdraw-archive
+  - id: 530-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -1127,10 +1153,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last pass has ended."
     expected: PT5S
     limit: PT15M
-  - id: 530-withdraw-customers
+  - id: 540-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -1142,10 +1168,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last pass has ended."
     expected: PT5S
     limit: PT15M
-  - id: 540-withdraw-orders
+  - id: 550-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -1157,10 +1183,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last pass has ended."
     expected: PT5S
     limit: PT15M
-  - id: 550-withdraw-scratch
+  - id: 560-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -1172,10 +1198,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last pass has ended."
     expected: PT5S
     limit: PT15M
-  - id: 560-withdraw-witness
+  - id: 570-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -1187,10 +1213,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last pass has ended."
     expected: PT5S
     limit: PT15M
-  - id: 570-pause-cass-operator-dc_old
+  - id: 580-pause-cass-operator-dc_old
     phase: retirement
     title: Pause the cass-operator of dc_old
     apply:
@@ -1203,7 +1229,7 @@ steps:
     why: "It would delete the pod of a node that has left the ring, and try to start the node again."
     expected: PT30S
     limit: PT15M
-  - id: 580-decommission-127.1.1.1
+  - id: 590-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -1217,7 +1243,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 590-decommission-127.1.1.2
+  - id: 600-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -1231,7 +1257,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 600-decommission-127.1.1.3
+  - id: 610-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -1245,7 +1271,7 @@ steps:
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 610-withdraw-system_auth
+  - id: 620-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -1260,7 +1286,7 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 620-keep-old-volumes
+  - id: 630-keep-old-volumes
     phase: retirement
     title: Protect the volumes of orders again
     apply:
@@ -1281,7 +1307,7 @@ steps:
     why: "If the annotation was removed during the move, the next step would delete the data that is to be kept."
     expected: PT10S
     limit: PT15M
-  - id: 630-retire-orders
+  - id: 640-retire-orders
     phase: retirement
     title: Mark the old cluster orders for deletion
     apply:
@@ -1312,7 +1338,7 @@ steps:
     why: "Its operators are still paused, so the deletion waits for them. When they run again, it is the first thing that they see; otherwise they would start the nodes anew, with outdated rows."
     expected: PT10S
     limit: PT15M
-  - id: 640-resume-operators
+  - id: 650-resume-operators
     phase: retirement
     title: Let the operators of the old side run again
     apply:
@@ -1328,7 +1354,7 @@ steps:
     why: "Only they can remove what they have made: a deletion waits for their finalizers."
     expected: PT30S
     limit: PT15M
-  - id: 650-clear-orders
+  - id: 660-clear-orders
     phase: retirement
     title: Wait until only the volumes are left of orders
     apply:
@@ -1350,7 +1376,7 @@ steps:
     why: "Without their resources, the old nodes cannot start again."
     expected: PT3M
     limit: PT168H
-  - id: 660-forget-rebuild-dc_new
+  - id: 670-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -1361,7 +1387,7 @@ steps:
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
     limit: PT15M
-  - id: 670-await-cluster
+  - id: 680-await-cluster
     phase: aftercare
     title: Wait until the operator reports no error for orders
     apply:
@@ -1372,7 +1398,7 @@ steps:
     why: "It has failed to change system_auth for as long as the old nodes were in the ring. Only a pass without an error sets up Reaper, Stargate and monitoring."
     expected: PT1M
     limit: PT1H
-  - id: 680-await-reaper
+  - id: 690-await-reaper
     phase: aftercare
     title: Wait until Reaper runs on the new side
     apply:

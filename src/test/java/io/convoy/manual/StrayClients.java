@@ -48,7 +48,7 @@ final class StrayClients {
                 .contains("client shop/gocql", "client shop/python");
     }
 
-    /** Runs a short job against a new node. It ends in time, because the rebuild and the comparison take far longer. */
+    /** Runs a short job against a new node. It ends in time, because the rebuild and the sample take far longer. */
     void runJobDuringTheRebuild(String newNode) {
         runObserver.awaitBegun("-freeze-schema");
         runJob(newNode);

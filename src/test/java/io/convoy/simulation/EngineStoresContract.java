@@ -3,8 +3,6 @@ package io.convoy.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
-import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.leases.Lease;
 import io.convoy.engine.cassandra.leases.Leases;
 import io.convoy.engine.k8ssandra.client.KubernetesException;
@@ -16,11 +14,9 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.partitions.AssignmentDecisions;
 import io.convoy.engine.kafka.placement.AssignmentDecision;
 import io.convoy.migration.plan.model.KubernetesStep;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What the engines rely on in their own stores. {@code ThrottleLedgerTest} does the same for Kafka's throttles. */
@@ -39,22 +35,6 @@ public interface EngineStoresContract extends StoreFixture {
         leases.releaseLeases(CLUSTER, List.of(repeated, second));
         assertThat(leases.listLeases(CLUSTER)).isEmpty();
         assertThat(leases.listClusters()).doesNotContain(CLUSTER);
-    }
-
-    @Test
-    default void keyspacesShareTheirOldestBaselineIfEachHasOne() {
-        ComparisonBaselines baselines = store(ComparisonBaselines.class);
-        HintLossSnapshot older = createSnapshot(NOON);
-        HintLossSnapshot newer = createSnapshot(NOON.plusSeconds(1));
-        baselines.saveBaseline(CLUSTER, "new", Set.of("carts", "shop"), older);
-        baselines.saveBaseline(CLUSTER, "new", Set.of("shop"), newer);
-
-        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("shop"))).contains(newer);
-        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("carts", "shop")))
-                .contains(older);
-        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("late", "shop")))
-                .isEmpty();
-        assertThat(baselines.findOldestBaseline(CLUSTER, "old", Set.of("shop"))).isEmpty();
     }
 
     @Test
@@ -91,17 +71,6 @@ public interface EngineStoresContract extends StoreFixture {
                 .save(RUN, new AssignmentDecision(from, to, from, Map.of("orders", "id"), true));
         assertThat(store(AssignmentDecisions.class).load(RUN))
                 .isEqualTo(new AssignmentDecision(from, to, from, Map.of("orders", "id"), false));
-    }
-
-    private static HintLossSnapshot createSnapshot(Instant at) {
-        return new HintLossSnapshot(
-                at,
-                Map.of("node1", 1L),
-                Map.of("node1", 2L),
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
     }
 
     private static OperatorPause createPause(String deployment, int replicas) {

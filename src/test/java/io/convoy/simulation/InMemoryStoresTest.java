@@ -3,8 +3,6 @@ package io.convoy.simulation;
 import com.google.common.base.Suppliers;
 import io.convoy.TestClusters;
 import io.convoy.common.base.ClusterName;
-import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.leases.InMemoryLeases;
 import io.convoy.engine.cassandra.leases.Leases;
 import io.convoy.engine.k8ssandra.operators.InMemoryPauseLedger;
@@ -28,7 +26,7 @@ class InMemoryStoresTest implements StoreContract {
     private static Beans createBeans() {
         Beans beans = LongMove.createBeans();
         beans.putStore(Leases.class, new InMemoryLeases());
-        beans.putStore(ComparisonBaselines.class, new InMemoryComparisonBaselines());
+
         beans.putStore(PauseLedger.class, new InMemoryPauseLedger());
         beans.putStore(AssignmentDecisions.class, new KafkaRig.InMemoryDecisions());
         return beans;

@@ -110,7 +110,7 @@ class KilledConvoyIT {
                 .isFalse();
         permits.unfreeze();
         String permit = permits.takePermit();
-        convoy.rollBack(run);
+        convoy.rollBackBeforeCutover(run);
 
         convoy.awaitStep(run, "leave-datacenter", step -> step.at("/progress/detail")
                 .asText()

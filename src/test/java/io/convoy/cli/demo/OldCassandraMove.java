@@ -168,7 +168,7 @@ abstract class OldCassandraMove {
                 .isEqualTo(loadedIds);
         PermitScenarios permits = new PermitScenarios(rig);
         String permit = permits.takePermit();
-        convoy.rollBack(run);
+        convoy.rollBackBeforeCutover(run);
         convoy.awaitStep(run, "leave-datacenter", step -> step.at("/progress/detail")
                 .asText()
                 .contains("a slow job"));
@@ -192,7 +192,8 @@ abstract class OldCassandraMove {
         String run = convoy.awaitRunId(earlierRuns + 1);
 
         convoy.awaitBegun(run, "gate");
-        assertThat(convoy.client().get("/runs/" + run).toString()).contains(describeEqualOrders());
+        assertThat(convoy.client().get("/runs/" + run).toString())
+                .containsPattern("rows of orders was read[^\"]*None differed");
         SeedEditor.addNewSeeds(rig.lab().directory(), OrdersDemoCluster.CLUSTER.value());
         convoy.cutOver(run, rig.clients());
         if (!CassandraVersion.parse(version).has(NodeFeature.SEED_LIST)) {
@@ -218,13 +219,6 @@ abstract class OldCassandraMove {
                 .contains("no critical difference", "keeps no record of ended streams", "does not list its hints");
         assertThat(convoy.isAuditIntact()).isTrue();
         await().atMost(Duration.ofMinutes(3)).until(convoy::areSchemaChangesAllowed);
-    }
-
-    /** Returns the evidence for the keyspace that has no writer. With Merkle trees, none of its rows needs to be read. */
-    private String describeEqualOrders() {
-        return CassandraVersion.parse(version).has(NodeFeature.PREVIEW_REPAIR)
-                ? "All replicas of orders have equal Merkle trees\""
-                : loadedIds.size() + " rows of orders are equal";
     }
 
     private static Set<Long> readLoadedIds(CqlClientConfig operator) {

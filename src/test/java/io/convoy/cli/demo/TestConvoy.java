@@ -257,6 +257,17 @@ final class TestConvoy implements AutoCloseable {
         client().post("/runs/" + runId + "/rollback", Map.of());
     }
 
+    /** Rolls back a Cassandra run whose clients have not moved. A sample is short, so a pause in it may find the gate open. */
+    void rollBackBeforeCutover(String runId) {
+        rollBack(runId);
+        JsonNode runJson = awaitRun(runId, current -> findCurrentStep(current)
+                .filter(step -> step.path("status").asText().equals("UNDOING") && !isClosedGate(step))
+                .isPresent());
+        if (isStepOfKind("gate", findCurrentStep(runJson).orElseThrow())) {
+            confirmCurrentStep(runId, runJson);
+        }
+    }
+
     JsonNode readStatus() {
         return client().get(clusterPath("/status"));
     }

@@ -119,7 +119,7 @@ class TroubledCassandraMoveIT {
                 assertThat(run.path("state").asText()).isEqualTo("SUCCEEDED");
                 assertEachReplicaHasAllRows(NEW);
                 assertEachReplicaHasAllRows(STAYING);
-                assertThat(run.toString()).contains("Table shop.feeds, at token");
+                assertThat(run.toString()).contains("Table shop.feeds could not be read");
                 assertThat(convoy.isAuditIntact()).isTrue();
             }
         }
@@ -136,7 +136,7 @@ class TroubledCassandraMoveIT {
                                 .toList())
                 .start();
         try (CqlSession session = connect(OLD)) {
-            // The third replica lacks the tombstones. With equal Merkle trees, their partition would never be read.
+            // The third replica lacks the tombstones, and no quorum can read their partition.
             session.execute("CREATE KEYSPACE shop" + formatReplication(2));
             session.execute("CREATE TABLE shop.feeds (id int, entry int, PRIMARY KEY (id, entry))");
             session.execute("CREATE TABLE shop.visits (id int PRIMARY KEY, total counter)");

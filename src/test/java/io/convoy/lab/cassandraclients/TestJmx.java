@@ -5,6 +5,7 @@ import java.rmi.NotBoundException;
 import java.rmi.registry.LocateRegistry;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.management.Attribute;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -34,12 +35,19 @@ public final class TestJmx {
                 setAttribute(address, "StorageService", "InterDCStreamThroughputMbPerSec", megabitsPerSecond));
     }
 
-    /** Calls an operation of the storage service that takes no arguments. */
-    public static void invokeOperation(String address, String operation) {
+    /** Calls an operation of the storage service whose parameters have exactly the arguments' classes. */
+    public static void invokeOperation(String address, String operation, Object... arguments) {
+        String[] signature = Stream.of(arguments)
+                .map(argument -> argument.getClass().getName())
+                .toArray(String[]::new);
         try (RMIConnector connector = connect(address)) {
             connector
                     .getMBeanServerConnection()
-                    .invoke(new ObjectName("org.apache.cassandra.db:type=StorageService"), operation, null, null);
+                    .invoke(
+                            new ObjectName("org.apache.cassandra.db:type=StorageService"),
+                            operation,
+                            arguments,
+                            signature);
         } catch (IOException | NotBoundException | JMException e) {
             throw new AssertionError("Could not call " + operation + " on " + address, e);
         }
@@ -50,17 +58,7 @@ public final class TestJmx {
      * killed or stopped, because the lab also kills a node whose shutdown is slow.
      */
     public static void flushSchema(String address) {
-        try (RMIConnector connector = connect(address)) {
-            connector
-                    .getMBeanServerConnection()
-                    .invoke(
-                            new ObjectName("org.apache.cassandra.db:type=StorageService"),
-                            "forceKeyspaceFlush",
-                            new Object[] {"system_schema", new String[0]},
-                            new String[] {String.class.getName(), String[].class.getName()});
-        } catch (IOException | NotBoundException | JMException e) {
-            throw new AssertionError("Could not flush the schema of " + address, e);
-        }
+        invokeOperation(address, "forceKeyspaceFlush", "system_schema", new String[0]);
     }
 
     /** Returns the output of {@code nodetool gossipinfo}. */
@@ -74,9 +72,27 @@ public final class TestJmx {
         }
     }
 
+    /** Returns the bytes that these nodes have received in streams since they started. */
+    public static long countStreamedBytes(List<String> receivers) {
+        long bytes = 0;
+        for (String address : receivers) {
+            try (RMIConnector connector = connect(address)) {
+                ObjectName metric =
+                        new ObjectName("org.apache.cassandra.metrics:type=Streaming,name=TotalIncomingBytes");
+                // The metric appears with the node's first stream.
+                if (connector.getMBeanServerConnection().isRegistered(metric)) {
+                    bytes += (Long) connector.getMBeanServerConnection().getAttribute(metric, "Count");
+                }
+            } catch (IOException | NotBoundException | JMException e) {
+                throw new AssertionError("Could not read the streamed bytes of " + address, e);
+            }
+        }
+        return bytes;
+    }
+
     /** Connects without JNDI, which Quarkus disables in any JVM in which it has run. */
     @SuppressWarnings("BanJNDI")
-    private static RMIConnector connect(String address) throws IOException, NotBoundException {
+    public static RMIConnector connect(String address) throws IOException, NotBoundException {
         RMIConnector connector = new RMIConnector(
                 (RMIServer) LocateRegistry.getRegistry(address, 7199).lookup("jmxrmi"), Map.of());
         connector.connect();

@@ -123,7 +123,7 @@ final class LateSteps {
                 .sum();
         Duration streamingTime = rates.estimateStreaming(
                 rebuild, bytes, observed.listPeers(source).size());
-        Duration comparisonTime = rates.estimateComparison(bytes);
+        Duration comparisonTime = rates.estimatePass(bytes);
         drafts.add(asLate(
                 factory.draftRebuild(rebuild, streamingTime).withTitle("Copy " + names + " to " + target),
                 "Each new replica reads from another old one, so that a quorum read finds whatever a quorum had."
@@ -224,7 +224,7 @@ final class LateSteps {
                         "repair-" + keyspace,
                         "Repair " + keyspace,
                         new RepairKeyspace(keyspace, List.of(source, target)),
-                        rates.estimateComparison(observed.bytesPerNode()
+                        rates.estimatePass(observed.bytesPerNode()
                                 .apply(keyspace, observed.countReplicas(keyspace, source) > 0 ? source : target)),
                         "Ranges have moved to other nodes, and a node with auto_bootstrap: false joins empty.")));
         plan.insert(findIndex(), drafts);
@@ -238,8 +238,15 @@ final class LateSteps {
                 .orElseThrow();
         long bytes = observed.bytesPerNode().apply(step.keyspace(), source);
         StepDraft draft = KeyspaceDrafts.draftWithdrawal(
-                        source, step, rates.estimateWithdrawal(bytes), rates.estimateComparison(bytes))
-                .withReason("Convoy first checks that no hint is left and that the last comparison still holds.");
+                        source,
+                        step,
+                        plan.position()
+                                        .laterSteps(VerifyDatacenter.class)
+                                        .anyMatch(later -> later.purpose() == VerifyDatacenter.Purpose.REPEAT)
+                                ? rates.schemaChange()
+                                : rates.estimatePass(bytes),
+                        rates.estimatePass(bytes))
+                .withReason("Convoy first checks that no hint is left and that the last pass has ended.");
         plan.insert(Math.max(departure, findIndex()), List.of(PlanEditor.allowForGrowth(draft)));
     }
 

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.baseline;
 
+import io.convoy.engine.cassandra.baseline.HintLossSnapshot.NodeCounters;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.JmxNode;
@@ -12,88 +13,51 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import javax.management.ObjectName;
 
-/**
- * One node's hint and write counters, read over JMX and CQL. The counters of all nodes form a {@link HintLossSnapshot},
- * which shows whether a replica may have permanently missed a write.
- *
- * @param startMillis when the node's process started, in epoch milliseconds
- * @param hints the hints that the node did not store, and those that it wrote for nodes outside the reading
- * @param keepsHints whether hinted handoff is enabled and the node counts every hint that it drops
- * @param writes the number of writes that the node has coordinated, by keyspace
- * @param undelivered the hints that the node has written minus those that it has delivered
- */
-public record NodeHintCounts(
-        String hostId,
-        String datacenter,
-        long startMillis,
-        NodeMetrics.HintsByTarget hints,
-        boolean keepsHints,
-        Map<String, Long> writes,
-        long undelivered,
-        Optional<Long> storageId) {
+/** Reads the nodes' hint and write counters over JMX and CQL. */
+public final class NodeHintCounts {
 
     private static final ObjectName STORAGE_PROXY =
             StorageService.toObjectName("org.apache.cassandra.db:type=StorageProxy");
     private static final ObjectName HINTS_SUCCEEDED =
             StorageService.toObjectName("org.apache.cassandra.metrics:type=HintsService,name=HintsSucceeded");
 
+    private NodeHintCounts() {}
+
     /** Reads all nodes in parallel and combines their counters into a snapshot. */
     public static HintLossSnapshot takeSnapshot(
             ClusterConnections clusterConnections, Collection<String> nodes, Instant now, Executor executor) {
-        Set<String> asked = new HashSet<>(nodes);
-        NodeResponses<NodeHintCounts> responses = NodeResponses.queryAll(
+        NodeResponses<Map.Entry<String, NodeCounters>> responses = NodeResponses.queryAll(
                 nodes,
-                address -> readNode(
-                        clusterConnections.jmxNode(address),
-                        clusterConnections.cqlNode(address),
-                        clusterConnections.capabilities(address),
-                        asked),
+                address -> Map.entry(
+                        clusterConnections.storageService(address).hostId(), readNode(clusterConnections, address)),
                 executor);
-        Map<String, HintLossSnapshot.NodeCounters> counters = new HashMap<>();
-        Map<String, Long> writes = new HashMap<>();
-        responses.results().forEach((address, node) -> {
-            node.writes()
-                    .forEach((keyspace, count) ->
-                            writes.merge(HintLossSnapshot.writesKey(node.datacenter(), keyspace), count, Long::sum));
-            counters.put(
-                    node.hostId(),
-                    new HintLossSnapshot.NodeCounters(
-                            address,
-                            node.datacenter(),
-                            node.startMillis(),
-                            node.hints().lost(),
-                            node.keepsHints(),
-                            node.undelivered(),
-                            node.storageId(),
-                            Optional.of(node.countClientWrites()),
-                            Optional.of(node.hints().written())));
-        });
-        return HintLossSnapshot.of(now, counters, writes, responses.failures().isEmpty());
+        Map<String, NodeCounters> counters = new HashMap<>();
+        responses.results().values().forEach(node -> counters.put(node.getKey(), node.getValue()));
+        return HintLossSnapshot.of(now, counters, responses.failures().isEmpty());
     }
 
-    private static NodeHintCounts readNode(
-            JmxNode node, CqlNode cqlNode, NodeCapabilities capabilities, Set<String> asked) {
-        StorageService service = new StorageService(node);
-        String datacenter = String.valueOf(
-                cqlNode.queryRows("SELECT data_center FROM system.local").get(0).getString("data_center"));
-        return new NodeHintCounts(
-                service.hostId(),
-                datacenter,
-                service.readStartMillis(),
-                NodeMetrics.readHintsByTarget(node, target -> !asked.contains(target)),
+    private static NodeCounters readNode(ClusterConnections connections, String address) {
+        JmxNode node = connections.jmxNode(address);
+        CqlNode cqlNode = connections.cqlNode(address);
+        NodeCapabilities capabilities = connections.capabilities(address);
+        return new NodeCounters(
+                address,
+                String.valueOf(cqlNode.queryRows("SELECT data_center FROM system.local")
+                        .get(0)
+                        .getString("data_center")),
+                connections.storageService(address).readStartMillis(),
+                NodeMetrics.readLostHints(node),
                 node.call(beans -> Boolean.TRUE.equals(beans.getAttribute(STORAGE_PROXY, "HintedHandoffEnabled")))
                         && countsEveryLostHint(capabilities.readSettings()),
-                capabilities.readWriteCounters(),
                 HintCounters.readTotalHints(node) - countDelivered(node),
-                readStorageId(cqlNode));
+                readStorageId(cqlNode),
+                Optional.of(countClientWrites(capabilities.readWriteCounters())));
     }
 
     /**
@@ -138,7 +102,7 @@ public record NodeHintCounts(
         return !Keyspace.isSystem(keyspace) && !Keyspace.isManagedByK8ssandra(keyspace);
     }
 
-    private long countClientWrites() {
+    private static long countClientWrites(Map<String, Long> writes) {
         return writes.entrySet().stream()
                 .filter(keyspace -> isClientKeyspace(keyspace.getKey()))
                 .mapToLong(Map.Entry::getValue)

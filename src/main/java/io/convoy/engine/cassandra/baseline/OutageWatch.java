@@ -1,65 +1,64 @@
 package io.convoy.engine.cassandra.baseline;
 
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
- * Follows which nodes are down, at the cost of one node's gossip view a minute. Start times alone cannot tell a rolling
- * restart from a power failure after which the nodes were started one by one.
+ * Follows which nodes are down, at the cost of one node's gossip view a minute. Start times show neither how long an outage
+ * was, nor whether nodes that started one by one had failed together.
  *
  * @param triedAt the last attempt to read the view
  * @param watchedAt the last successful one
- * @param gaps the latest times without a view
- * @param downNodes the addresses of the nodes that were down in the last view
+ * @param downSince the last time at which each down node was seen up, by host id
  */
-record OutageWatch(Instant triedAt, Instant watchedAt, List<Gap> gaps, Set<String> downNodes) {
-    static final NoteKey<OutageWatch> KEY = new NoteKey<>("outage-watch", OutageWatch.class);
+record OutageWatch(Instant triedAt, Instant watchedAt, Map<String, Instant> downSince) {
+
+    static final NoteKey<OutageWatch> KEY = new NoteKey<>("outages", OutageWatch.class);
 
     /** It is below the minute between two observations of a resting run, so that none is left out. */
     private static final Duration INTERVAL = Duration.ofSeconds(45);
 
-    /** Machines that fail together, and whose nodes then start minutes apart, take about this long to return. */
-    static final Duration GAP = Duration.ofMinutes(5);
+    /** After this time without a view, nodes may have failed and returned unseen. */
+    private static final Duration GAP = Duration.ofMinutes(5);
 
-    /** More gaps than this do not fit between two readings of the counters. */
-    private static final int MAX_GAPS = 8;
+    /** A node has been down for up to this long before gossip says so. */
+    private static final Duration DETECTION_TIME = Duration.ofMinutes(1);
 
-    record Gap(Instant from, Instant until) {
-        boolean contains(Instant time) {
-            return !time.isBefore(from) && !time.isAfter(until);
-        }
-    }
-
-    static OutageWatch startAt(Instant now) {
-        return new OutageWatch(Instant.EPOCH, now, List.of(), Set.of());
+    static OutageWatch load(RunNotes notes, Instant now) {
+        return notes.find(KEY).orElseGet(() -> new OutageWatch(Instant.EPOCH, now, Map.of()));
     }
 
     boolean isDue(Instant now) {
         return !now.isBefore(triedAt.plus(INTERVAL));
     }
 
+    boolean mayHaveNodeReturned(Set<String> down, Instant now) {
+        return !down.containsAll(downSince.keySet()) || now.isAfter(watchedAt.plus(GAP));
+    }
+
     OutageWatch withAttempt(Instant now) {
-        return new OutageWatch(now, watchedAt, gaps, downNodes);
+        return new OutageWatch(now, watchedAt, downSince);
     }
 
     OutageWatch withView(Set<String> down, Instant now) {
-        return new OutageWatch(now, now, listGaps(now), down);
+        return new OutageWatch(
+                now,
+                now,
+                down.stream()
+                        .collect(Collectors.toMap(
+                                hostId -> hostId, hostId -> downSince.getOrDefault(hostId, watchedAt))));
     }
 
-    /** Returns whether an outage of several nodes has begun, changed or ended. */
-    boolean isJointOutageChangedBy(Set<String> down) {
-        return !down.equals(downNodes) && Math.max(down.size(), downNodes.size()) > 1;
-    }
-
-    List<Gap> listGaps(Instant now) {
-        return now.isAfter(watchedAt.plus(GAP))
-                ? Stream.concat(Stream.of(new Gap(watchedAt, now)), gaps.stream())
-                        .limit(MAX_GAPS)
-                        .toList()
-                : gaps;
+    /** Returns the earliest time at which a node can have failed that was away until the given time. */
+    Instant findFailureTime(String hostId, Instant end) {
+        return Collections.min(List.of(downSince.getOrDefault(hostId, watchedAt), end))
+                .minus(DETECTION_TIME);
     }
 }

@@ -2,12 +2,14 @@ package io.convoy.engine.cassandra.baseline;
 
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.TransactionTables;
+import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /**
  * The tables in which a node has counted a lightweight transaction at any reading during the run. A restart resets a
@@ -28,5 +30,14 @@ public record SeenTransactions(Set<String> tables) {
         SeenTransactions seen = new SeenTransactions(tables);
         notes.put(NOTE, seen);
         return seen;
+    }
+
+    /** Lists the simple names of those that the keyspace still has. */
+    public static Set<String> listIn(RunNotes notes, Keyspace keyspace) {
+        Set<String> seen = notes.find(NOTE).map(SeenTransactions::tables).orElse(Set.of());
+        return keyspace.tables().stream()
+                .map(Keyspace.Table::name)
+                .filter(table -> seen.contains(keyspace.name() + "." + table))
+                .collect(Collectors.toSet());
     }
 }

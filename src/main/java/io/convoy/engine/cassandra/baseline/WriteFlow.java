@@ -15,16 +15,4 @@ public record WriteFlow(String origin, String destination) {
                 ? new WriteFlow(step.datacenter(), step.source())
                 : new WriteFlow(step.source(), step.datacenter());
     }
-
-    WriteFlow reverse() {
-        return new WriteFlow(destination, origin);
-    }
-
-    /** Returns whether the origin has coordinated no write to the keyspace, by counters that no restart has reset. */
-    public boolean hasNoWrites(HintLossSnapshot earlier, HintLossSnapshot later, String keyspace) {
-        return earlier.startTimesIn(origin)
-                        .equals(earlier.nodes().isEmpty() ? later.startTimes() : later.startTimesIn(origin))
-                && later.writes().isPresent()
-                && later.countWrites(origin, keyspace).equals(earlier.countWrites(origin, keyspace));
-    }
 }

@@ -1,6 +1,5 @@
 /**
- * Determines from the nodes' hint counters which nodes may have missed writes since a given moment, so that data is not
- * compared again needlessly. Start with {@link HintLossSnapshot} and {@link ComparisonBaselines}.
+ * Records, from the nodes' counters, what can have kept a write from a replica. Start with {@link LossLog}.
  */
 @NullMarked
 package io.convoy.engine.cassandra.baseline;

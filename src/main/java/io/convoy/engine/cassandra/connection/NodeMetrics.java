@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.management.InstanceNotFoundException;
@@ -83,19 +82,13 @@ public final class NodeMetrics {
         }
     }
 
-    /** A node's counts of hints, by the address of their target. */
-    public record HintsByTarget(Map<String, Long> lost, Map<String, Long> written) {}
-
-    /** Reads the hints that the node did not store, and those that it wrote for the selected targets. Each target costs a call. */
-    public static HintsByTarget readHintsByTarget(JmxNode jmx, Predicate<String> writtenFor) {
-        Set<ObjectName> metrics = listHintMetrics(jmx);
-        return new HintsByTarget(
-                readByHintTarget(jmx, metrics, "Hints_not_stored-", target -> true),
-                readByHintTarget(jmx, metrics, WRITTEN_HINTS, writtenFor));
+    /** Reads the hints that the node did not store, by the address of their target. */
+    public static Map<String, Long> readLostHints(JmxNode jmx) {
+        return readByHintTarget(jmx, "Hints_not_stored-");
     }
 
     static Map<String, Long> readWrittenHints(JmxNode jmx) {
-        return readByHintTarget(jmx, listHintMetrics(jmx), WRITTEN_HINTS, target -> true);
+        return readByHintTarget(jmx, WRITTEN_HINTS);
     }
 
     private static Set<ObjectName> listHintMetrics(JmxNode jmx) {
@@ -104,11 +97,9 @@ public final class NodeMetrics {
         return listRequiredMetrics(jmx, "type=*,name=*Hints*");
     }
 
-    private static Map<String, Long> readByHintTarget(
-            JmxNode jmx, Set<ObjectName> listed, String prefix, Predicate<String> targets) {
-        List<ObjectName> metrics = listed.stream()
-                .filter(metric -> metric.getKeyProperty("name").startsWith(prefix)
-                        && targets.test(parseHintTarget(metric.getKeyProperty("name"))))
+    private static Map<String, Long> readByHintTarget(JmxNode jmx, String prefix) {
+        List<ObjectName> metrics = listHintMetrics(jmx).stream()
+                .filter(metric -> metric.getKeyProperty("name").startsWith(prefix))
                 .toList();
         Map<String, Long> counts = new HashMap<>();
         readEach(jmx, metrics, "Count")

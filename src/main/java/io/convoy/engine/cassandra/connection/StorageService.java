@@ -221,10 +221,11 @@ public final class StorageService {
                 beans -> beans.invoke(STORAGE_SERVICE, "rebuild", arguments, stringSignature(arguments.length)));
     }
 
-    /** Starts to flush a keyspace and then to delete its data outside the ranges that the node replicates. */
-    public Future<Optional<String>> startCleanup(String keyspace, String datacenter, DeletionProof proof) {
+    /** Starts to flush tables, or all if none is named, and then to delete their data outside the ranges that the node replicates. */
+    public Future<Optional<String>> startCleanup(
+            String keyspace, List<String> tables, String datacenter, DeletionProof proof) {
         proof.require(new Deletable.Replicas(keyspace, datacenter));
-        Object[] arguments = {keyspace, new String[0]};
+        Object[] arguments = {keyspace, tables.toArray(String[]::new)};
         String[] signature = {STRING_TYPE, String[].class.getName()};
         return node.startOperation(beans -> {
             beans.invoke(STORAGE_SERVICE, "forceKeyspaceFlush", arguments, signature);
@@ -338,7 +339,7 @@ public final class StorageService {
     }
 
     /** Returns the size of the keyspace on this node's disks, in bytes. */
-    long readLiveDiskSpace(String keyspace) {
+    public long readLiveDiskSpace(String keyspace) {
         ObjectName metric = toObjectName(
                 "org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=LiveDiskSpaceUsed");
         return readLong(metric, "Value");

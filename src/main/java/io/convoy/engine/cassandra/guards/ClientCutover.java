@@ -1,23 +1,16 @@
 package io.convoy.engine.cassandra.guards;
 
-import io.convoy.engine.cassandra.baseline.OpenLosses;
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
-import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.StepObjection;
-import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.StepRole;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -71,59 +64,15 @@ public record ClientCutover(VerifyDatacenter comparison, boolean isRollback) {
                 || (context.cluster().movesToKubernetes() && Keyspace.isManagedByK8ssandra(keyspace));
     }
 
-    OpenLosses findDueLosses(UnprovenRanges unproven, GuardClusterAccess.ReplicaLayout layout) {
-        return findLosses(unproven, layout).selectDueForClients(unproven.isSmallCluster());
+    PassRequest toRequest(PassRule.Occasion occasion) {
+        return new PassRequest(new WriteFlow(origin(), destination()), comparison.keyspaces(), occasion);
     }
 
-    OpenLosses findLosses(UnprovenRanges unproven, GuardClusterAccess.ReplicaLayout layout) {
-        List<String> keyspaces = comparison().keyspaces();
-        Set<Integer> replicas = keyspaces.stream()
-                .filter(layout.keyspaces()::containsKey)
-                .map(keyspace -> layout.countReplicas(keyspace, destination()))
-                .collect(Collectors.toSet());
-        return unproven.findLosses(
-                new WriteFlow(origin(), destination()), keyspaces, replicas, UnprovenRanges.Purpose.CLIENTS);
-    }
-
-    /**
-     * Starts or advances a comparison of the two datacenters, and returns empty once it has found them equal.
-     *
-     * @param isFull whether to ignore earlier comparisons, rather than to compare only what may have been missed since
-     * @param reason why the comparison is needed, as a sentence without its full stop
-     */
-    Optional<Outcome> compare(
-            List<String> keyspaces,
-            boolean isFull,
-            String reason,
-            GuardClusterAccess clusterAccess,
-            StepContext context) {
-        // The gate's answer is about clients. The comparison would take it as consent to skip rows.
-        Outcome outcome = clusterAccess.pollComparison(
-                new VerifyDatacenter(
-                        comparison.datacenter(),
-                        comparison.source(),
-                        keyspaces,
-                        comparison.percent(),
-                        Optional.of(!isFull)),
-                context.withoutConfirmation());
-        if (outcome instanceof Outcome.Waiting waiting) {
-            return Optional.of(waiting.withProgress(
-                    waiting.progress().prependDetail(reason + ", so the datacenters are compared")));
-        }
-        if (outcome instanceof Outcome.Failed failed) {
-            return Optional.of(
-                    new Outcome.Blocked(failed.condition().withText(reason + ". " + failed.reason()), POLL_INTERVAL));
-        }
-        List<StepObjection> tables = StepObjections.listIn(outcome);
-        if (!tables.isEmpty()) {
-            return StepObjections.raise(
-                            CassandraCode.TABLES_UNCOMPARABLE,
-                            context,
-                            reason + ", and some tables cannot be compared. Convoy keeps trying",
-                            tables,
-                            POLL_INTERVAL)
-                    .or(() -> Optional.of(outcome));
-        }
-        return outcome instanceof Outcome.Done ? Optional.empty() : Optional.of(outcome);
+    /** Lists the cutovers of the gates from the current step on. */
+    static Stream<ClientCutover> listAhead(Position position) {
+        return IntStream.range(position.step(), position.plan().steps().size())
+                .mapToObj(index -> new Position(position.plan(), index, Direction.FORWARD))
+                .filter(later -> later.findClientGate().isPresent())
+                .flatMap(later -> find(later).stream());
     }
 }

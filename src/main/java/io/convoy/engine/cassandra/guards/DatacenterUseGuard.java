@@ -143,7 +143,7 @@ final class DatacenterUseGuard implements DeletionGuard {
                 CassandraCode.KEYSPACE_LEFT_BEHIND,
                 context,
                 "Keyspaces still have replicas in " + String.join(", ", leavingDatacenters)
-                        + ", and no step moves them. Approve their amendment (convoy amend). To move them by hand, give each of them NetworkTopologyStrategy with replicas in a datacenter that stays, run 'nodetool repair --full KEYSPACE' on its nodes, then remove the leaving datacenter from the replication. Or drop the keyspace",
+                        + ", and no step moves them. Approve their amendment (convoy amend). To move one with NetworkTopologyStrategy by hand, add a datacenter that stays, run 'nodetool repair --full KEYSPACE' on its nodes (which can bring deleted rows back on both sides), then remove the leaving datacenter. Copy the rows of any other to a new keyspace. Or drop the keyspace",
                 losses,
                 POLL_INTERVAL);
     }

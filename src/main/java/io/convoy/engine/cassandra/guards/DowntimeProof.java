@@ -1,11 +1,12 @@
 package io.convoy.engine.cassandra.guards;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.baseline.HintCounters;
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
-import io.convoy.engine.cassandra.verify.ComparisonMemory;
+import io.convoy.engine.cassandra.baseline.LossEvent;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.verify.FinishTransactionsHandler;
-import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
@@ -18,7 +19,6 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.FinishTransactions;
-import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
@@ -37,7 +37,6 @@ import java.util.function.BiFunction;
  * <ol>
  *   <li>It rehearses {@link FinishTransactions}, which settles old transactions and measures the step's duration.
  *   <li>It waits for the end of a rolling restart, because the downtime needs every node.
- *   <li>If the downtime's comparison would have much to do, it runs that comparison now.
  *   <li>It shows the expected downtime at the gate, and keeps the gate closed above {@code target.longestDowntime}.
  * </ol>
  *
@@ -48,19 +47,12 @@ final class DowntimeProof implements ClientGateProof {
 
     private static final NoteKey<FinishTransactionsHandler.PaxosRepairMemory> REHEARSAL_KEY =
             new NoteKey<>("downtime-rehearsal", FinishTransactionsHandler.PaxosRepairMemory.class);
-    private static final NoteKey<ComparisonMemory> COMPARISON_KEY =
-            new NoteKey<>("downtime-comparison", ComparisonMemory.class);
     private static final NoteKey<RollingRestart> ROLLING_RESTART_KEY =
             new NoteKey<>("downtime-restarts", RollingRestart.class);
     private static final NoteKey<Preparation> PREPARATION_KEY = new NoteKey<>("downtime", Preparation.class);
 
     /** The time to see that no client is left, and that no hint is. */
     private static final Duration OBSERVATION_TIME = Duration.ofSeconds(15).plus(HintCounters.LISTING_DELAY);
-
-    private static final Duration SHORT_COMPARISON = Duration.ofSeconds(30);
-
-    /** The second one covers a restart during the first. Further ones would mostly repeat work that never shrinks. */
-    private static final int MAX_CATCH_UPS = 2;
 
     /** A longer time between two polls of the rehearsal was a pause. */
     private static final Duration LONGEST_POLL = Duration.ofMinutes(2);
@@ -69,11 +61,11 @@ final class DowntimeProof implements ClientGateProof {
     private static final Duration REPEAT_AFTER = Duration.ofHours(6);
 
     private final BiFunction<Step, StepContext, Outcome> stepPoller;
-    private final BiFunction<VerifyDatacenter, StepContext, Duration> comparisonEstimator;
+    private final GuardClusterAccess clusterAccess;
 
     enum Stage {
         REHEARSING,
-        CATCHING_UP,
+        @JsonAlias("CATCHING_UP")
         PREPARED,
         ASKED
     }
@@ -82,26 +74,22 @@ final class DowntimeProof implements ClientGateProof {
      * The state of the proof at one gate.
      *
      * @param rehearsal how long the rehearsal has taken
-     * @param workedAt when the rehearsal or a comparison was last polled
-     * @param catchUps the number of comparisons since little was left to compare
+     * @param workedAt when the rehearsal was last polled
      */
-    record Preparation(Stage stage, Duration rehearsal, Instant workedAt, int catchUps) {}
+    @JsonIgnoreProperties("catchUps")
+    record Preparation(Stage stage, Duration rehearsal, Instant workedAt) {}
 
     @Inject
-    DowntimeProof(FinishTransactionsHandler transactions, VerifyDatacenterHandler comparisons) {
+    DowntimeProof(FinishTransactionsHandler transactions, GuardClusterAccess clusterAccess) {
         this(
-                (step, context) -> step instanceof FinishTransactions finish
-                        ? NestedStep.poll(transactions, finish, context, REHEARSAL_KEY.child(context.step()))
-                        : NestedStep.poll(
-                                comparisons, (VerifyDatacenter) step, context, COMPARISON_KEY.child(context.step())),
-                comparisons::estimateRemaining);
+                (step, context) -> NestedStep.poll(
+                        transactions, (FinishTransactions) step, context, REHEARSAL_KEY.child(context.step())),
+                clusterAccess);
     }
 
-    DowntimeProof(
-            BiFunction<Step, StepContext, Outcome> stepPoller,
-            BiFunction<VerifyDatacenter, StepContext, Duration> comparisonEstimator) {
+    DowntimeProof(BiFunction<Step, StepContext, Outcome> stepPoller, GuardClusterAccess clusterAccess) {
         this.stepPoller = stepPoller;
-        this.comparisonEstimator = comparisonEstimator;
+        this.clusterAccess = clusterAccess;
     }
 
     @Override
@@ -109,7 +97,7 @@ final class DowntimeProof implements ClientGateProof {
         return OrderedCheck.Stage.FINAL;
     }
 
-    /** The name sorts after those of the other proofs, whose comparisons change the estimate. */
+    /** The name sorts after those of the other proofs, whose passes change the estimate. */
     @Override
     public String name() {
         return "short-downtime";
@@ -127,31 +115,31 @@ final class DowntimeProof implements ClientGateProof {
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         Preparation state = context.notes()
                 .find(noteKey(context))
-                .orElseGet(() -> new Preparation(Stage.REHEARSING, Duration.ZERO, context.now(), 0));
+                .orElseGet(() -> new Preparation(Stage.REHEARSING, Duration.ZERO, context.now()));
         if (context.confirmation().isPresent()
                 || ApplicationCutover.hasAnyActed(context)
                 || (state.stage() == Stage.ASKED && gate.step() instanceof GeneralStep.Webhook)) {
             return Optional.empty();
         }
-        VerifyDatacenter comparison = ClientCutover.find(position).orElseThrow().comparison();
+
         boolean areNodesRestarting = observeRestarts(context).isInProgress(context.now());
         return switch (state.stage()) {
             case REHEARSING -> Optional.of(rehearse(findFinishStep(position).orElseThrow(), state, context));
-            case CATCHING_UP -> Optional.of(catchUp(comparison, state, context));
+
             case PREPARED, ASKED ->
                 areNodesRestarting
                         ? Optional.of(Outcome.waiting(
                                 "Nodes are restarting one after another, which would prolong the downtime. Convoy waits until none has restarted for "
                                         + format(RollingRestart.LONGEST_INTERVAL),
                                 Duration.ofMinutes(1)))
-                        : judge(comparison, state, context);
+                        : judge(position, state, context);
         };
     }
 
     private static RollingRestart observeRestarts(StepContext context) {
         NoteKey<RollingRestart> key = ROLLING_RESTART_KEY.child(context.step());
-        Instant latest = UnprovenRanges.find(context.notes())
-                .flatMap(ranges -> ranges.findLastRestarts().values().stream().max(Instant::compareTo))
+        Instant latest = LossLog.find(context.notes())
+                .flatMap(log -> log.streamFailures().map(LossEvent::at).max(Instant::compareTo))
                 .orElse(Instant.EPOCH);
         RollingRestart restarts = context.notes()
                 .find(key)
@@ -170,39 +158,21 @@ final class DowntimeProof implements ClientGateProof {
                         sinceLastPoll.compareTo(LONGEST_POLL) > 0
                                 ? state.rehearsal()
                                 : state.rehearsal().plus(sinceLastPoll),
-                        context.now(),
-                        0),
+                        context.now()),
                 context);
         return describe(outcome, "Convoy rehearses the downtime while the clients run");
     }
 
-    private Outcome catchUp(VerifyDatacenter comparison, Preparation state, StepContext context) {
-        Outcome outcome = stepPoller.apply(comparison, context);
-        // Rows that change too often to be compared will stand still in the downtime, if there is time for that.
-        boolean isLeftToDowntime = (outcome instanceof Outcome.Blocked || outcome instanceof Outcome.NeedsOperator)
-                && findExceededBound(sum(state, comparisonEstimator.apply(comparison, context)), context)
-                        .isEmpty();
-        if (outcome instanceof Outcome.Done || isLeftToDowntime) {
-            save(new Preparation(Stage.PREPARED, state.rehearsal(), context.now(), state.catchUps() + 1), context);
-        }
-        return describe(
-                isLeftToDowntime ? Outcome.done() : outcome, "Convoy compares now what would prolong the downtime");
-    }
-
-    private Optional<Outcome> judge(VerifyDatacenter comparison, Preparation state, StepContext context) {
-        Duration comparisonTime = comparisonEstimator.apply(comparison, context);
-        Duration expected = sum(state, comparisonTime);
+    private Optional<Outcome> judge(Position position, Preparation state, StepContext context) {
+        Duration passTime = new Passes(
+                        clusterAccess, clusterAccess.readReplicaLayout(context.cluster()), position, context)
+                .estimateInDowntime(
+                        ClientCutover.find(position).orElseThrow().toRequest(PassRule.Occasion.WAIVED_CUTOVER));
+        Duration expected = OBSERVATION_TIME.plus(state.rehearsal()).plus(passTime);
         Optional<Duration> exceeded = findExceededBound(expected, context);
-        boolean isBehind = comparisonTime.compareTo(exceeded.isPresent() ? Duration.ZERO : SHORT_COMPARISON) > 0;
-        if (isBehind && (state.catchUps() < MAX_CATCH_UPS || haveRestartsEnded(comparison.source(), state, context))) {
-            save(new Preparation(Stage.CATCHING_UP, state.rehearsal(), context.now(), state.catchUps()), context);
-            return Optional.of(Outcome.waiting(
-                    "The downtime would take " + format(expected) + ", so the datacenters are compared first",
-                    Duration.ZERO));
-        }
         String estimate = "Expected downtime: " + format(expected) + ", plus the time to stop and start the clients ("
                 + format(OBSERVATION_TIME) + " to watch for clients and hints, " + format(state.rehearsal())
-                + " to finish transactions, " + format(comparisonTime) + " to compare)";
+                + " to finish transactions, " + format(passTime) + " for a pass)";
         new GateBriefing(List.of(estimate))
                 .saveTo(context.notes(), context.step().word());
         if (exceeded.isPresent() && context.now().isAfter(state.workedAt().plus(REPEAT_AFTER))) {
@@ -210,10 +180,7 @@ final class DowntimeProof implements ClientGateProof {
         } else {
             save(
                     new Preparation(
-                            exceeded.isPresent() ? Stage.PREPARED : Stage.ASKED,
-                            state.rehearsal(),
-                            state.workedAt(),
-                            isBehind ? state.catchUps() : 0),
+                            exceeded.isPresent() ? Stage.PREPARED : Stage.ASKED, state.rehearsal(), state.workedAt()),
                     context);
         }
         return exceeded.map(bound -> new Outcome.Blocked(
@@ -221,19 +188,6 @@ final class DowntimeProof implements ClientGateProof {
                 estimate + ". That is above target.longestDowntime (" + format(bound)
                         + "). Keep the clients running. Raise the bound, or waive this check to accept the downtime",
                 Duration.ofMinutes(1)));
-    }
-
-    /** A rolling restart uses up the comparisons, so its end allows one more, even if it ended during the last. */
-    private static boolean haveRestartsEnded(String source, Preparation state, StepContext context) {
-        return UnprovenRanges.find(context.notes())
-                .map(ranges -> ranges.findLastRestarts().get(source))
-                .filter(restart -> (state.catchUps() == MAX_CATCH_UPS || restart.isAfter(state.workedAt()))
-                        && restart.plus(RollingRestart.LONGEST_INTERVAL).isBefore(context.now()))
-                .isPresent();
-    }
-
-    private static Duration sum(Preparation state, Duration comparisonTime) {
-        return OBSERVATION_TIME.plus(state.rehearsal()).plus(comparisonTime);
     }
 
     private static Optional<Duration> findExceededBound(Duration expected, StepContext context) {

@@ -2,22 +2,28 @@ package io.convoy.engine.cassandra.guards;
 
 import io.convoy.common.base.RunId;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
+import io.convoy.engine.cassandra.baseline.RepairBaseline;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
+import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.rebuild.TableReset;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.engine.cassandra.verify.PullJob;
+import io.convoy.engine.cassandra.verify.Pulls;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
-import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.Replication;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * The cluster operations for the guards, which are safety checks that run before replicas or nodes are removed. They
- * read the cluster's state, and drive long-running repairs and data comparisons between datacenters. A failed read
+ * read the cluster's state, and drive long-running repairs and pulls between datacenters. A failed read
  * throws.
  */
 interface GuardClusterAccess {
@@ -52,20 +58,25 @@ interface GuardClusterAccess {
 
     HintLossSnapshot readHintLossSnapshot(Cluster cluster, List<String> addresses, Instant now);
 
-    /**
-     * Returns whether a replica can miss a write to the keyspace even though a {@link HintLossSnapshot} shows no lost
-     * hint. This is the case for counters, materialized views and tables whose hints expire quickly.
-     */
-    boolean canMissWritesUndetected(Cluster cluster, String keyspace);
+    List<Keyspace> readKeyspaces(Cluster cluster);
 
-    /** Returns whether one of the nodes has ever truncated a table of the keyspace. */
-    boolean hasTruncatedTable(Cluster cluster, String keyspace, List<Peer> nodes);
+    /** Lists the tables that one of the nodes has truncated after the time. */
+    Set<String> listTruncatedTables(Cluster cluster, String keyspace, List<Peer> nodes, Instant time);
 
-    /**
-     * Starts or advances the comparison of rows between two datacenters, and returns its current outcome. A finished
-     * comparison has stored a {@link HintLossSnapshot}, against which later restarts and lost hints are detected.
-     */
-    Outcome pollComparison(VerifyDatacenter comparison, StepContext context);
+    /** See {@link Pulls#measure}. */
+    long measure(Cluster cluster, List<Peer> nodes, String keyspace, Set<String> tables);
+
+    /** See {@link Pulls#poll}. */
+    List<PullJob.Result> pollPulls(List<PullJob> jobs, Optional<Long> plannedThrottle, StepContext context);
+
+    List<String> listUndersizedKeyspaces(Cluster cluster, WriteFlow flow, List<String> keyspaces);
+
+void restoreThrottle(Cluster cluster);
+
+    /** See {@link TableReset#start}. */
+    boolean startTableReset(WriteFlow flow, Keyspace keyspace, List<String> tables, StepContext context);
+
+    boolean mayHaveGateOpened(StepContext context);
 
     /**
      * Starts or advances the repair of a keyspace, and returns its current outcome. A finished repair has stored a

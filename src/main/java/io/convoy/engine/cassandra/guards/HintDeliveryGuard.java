@@ -26,9 +26,7 @@ import java.util.stream.Collectors;
  * Blocks the removal of a datacenter's replicas while its nodes hold hints for another datacenter. Each pending hint is
  * a write that the remaining datacenter does not have yet.
  *
- * <p>{@link ReplicaComparisonGuard} alone could miss such a write. That guard trusts an earlier comparison of the
- * datacenters' rows unless a hint has been lost since, and a pending hint does not count as lost. This guard
- * therefore has an earlier stage.
+ * <p>The last pass covers the hints from before its start, but not those of a waived client or a waived table.
  */
 @Singleton
 final class HintDeliveryGuard implements DeletionGuard {
@@ -63,7 +61,7 @@ final class HintDeliveryGuard implements DeletionGuard {
             return Optional.empty();
         }
         Ring ring = clusterAccess.readReplicaLayout(context.cluster()).ring();
-        // Nodes that are down are skipped here, because ReplicaComparisonGuard already blocks the step for them.
+        // Nodes that are down are skipped here, because LastPassGuard already blocks the step for them.
         List<String> downAddresses = clusterAccess.listDownNodes(context.cluster(), ring).stream()
                 .map(Peer::address)
                 .toList();

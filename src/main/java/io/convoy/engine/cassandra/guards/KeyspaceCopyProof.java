@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.guards;
 
-import io.convoy.engine.cassandra.ring.Peer;
+import io.convoy.engine.cassandra.baseline.LossEvent;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -23,8 +24,8 @@ import java.util.TreeSet;
  * Keeps clients from being sent to a datacenter that lacks a keyspace of the datacenter that they leave.
  *
  * <p>Replicas alone are not enough: between an {@code ALTER KEYSPACE} and the repair, the new replicas answer "not
- * found" without an error. A keyspace that the plan has not compared, or that was seen without replicas, is therefore
- * compared first. A rollback compares only the latter, because the new datacenter may be dead.
+ * found" without an error. A keyspace that the plan has not copied, or that was seen without replicas, therefore gets a pass
+ * first, like any incomplete copy. A rollback fills only the latter, because the new datacenter may be dead.
  */
 @Singleton
 final class KeyspaceCopyProof implements ClientGateProof {
@@ -36,8 +37,8 @@ final class KeyspaceCopyProof implements ClientGateProof {
     /**
      * What the gates to one datacenter have found so far.
      *
-     * @param unfilled the keyspaces that were seen without replicas there and have not been compared since
-     * @param compared the keyspaces that a gate has compared
+     * @param unfilled the keyspaces that were seen without replicas there and have not been filled since
+     * @param compared the keyspaces for which a gate has ordered a pass
      */
     record Findings(Set<String> unfilled, Set<String> compared) {
 
@@ -83,6 +84,7 @@ final class KeyspaceCopyProof implements ClientGateProof {
             boolean isLate = !cutover.comparison().keyspaces().contains(keyspace) && !compared.contains(keyspace);
             if (problem.isPresent()) {
                 unfilled.add(keyspace);
+                compared.remove(keyspace);
                 missing.add(StepObjection.waivable("keyspace", keyspace, problem.get()));
             } else if (replication.replicasIn(cutover.origin()) > 0
                     && (unfilled.contains(keyspace) || (isLate && !cutover.isRollback()))) {
@@ -98,16 +100,29 @@ final class KeyspaceCopyProof implements ClientGateProof {
                     missing,
                     ClientCutover.POLL_INTERVAL);
         }
+        Passes passes = new Passes(clusterAccess, layout, position, context);
         for (String keyspace : unproven) {
-            Optional<Outcome> obstacle = compare(keyspace, layout, cutover, context);
-            if (obstacle.isPresent()) {
-                return obstacle;
+            if (compared.add(keyspace)) {
+                passes.observe()
+                        .record(context.notes(), LossEvent.Cause.INCOMPLETE_COPY, cutover.destination(), keyspace);
+                unfilled.add(keyspace);
             }
-            unfilled.remove(keyspace);
-            compared.add(keyspace);
+        }
+        context.notes().put(Findings.noteKey(cutover), new Findings(unfilled, compared));
+        // Most runs have no such doubt, and need not read the counters here.
+        boolean hasDoubt = LossLog.find(context.notes()).stream()
+                .flatMap(log -> log.events().stream())
+                .anyMatch(event -> event.cause() == LossEvent.Cause.INCOMPLETE_COPY
+                        && event.datacenter().equals(cutover.destination()));
+        Optional<Outcome> pass = hasDoubt
+                ? passes.advance(
+                        List.of(cutover.withLateKeyspaces(layout, context).toRequest(PassRule.Occasion.USE)))
+                : Optional.empty();
+        if (pass.isEmpty()) {
+            unproven.forEach(unfilled::remove);
             context.notes().put(Findings.noteKey(cutover), new Findings(unfilled, compared));
         }
-        return Optional.empty();
+        return pass;
     }
 
     /** Returns whether clients do not need the keyspace, according to its owner or an operator. */
@@ -132,7 +147,7 @@ final class KeyspaceCopyProof implements ClientGateProof {
         }
         if (replication.replicasIn(origin) == 0) {
             return isUnfilled
-                    ? Optional.of("It lost its replicas in " + origin + " before it was compared, so " + destination
+                    ? Optional.of("It lost its replicas in " + origin + " before it was copied, so " + destination
                             + " may lack its rows. Add " + origin + " to its replication again, and run no cleanup")
                     : Optional.empty();
         }
@@ -140,22 +155,7 @@ final class KeyspaceCopyProof implements ClientGateProof {
                 ? Optional.empty()
                 : Optional.of("It has no replicas in " + destination + ". Approve its amendment (convoy amend), or add "
                         + destination
-                        + " to its replication and keep " + origin + ", then run 'nodetool repair --full " + keyspace
-                        + "' on every node of " + destination + ". Convoy then compares it and opens the gate");
-    }
-
-    private Optional<Outcome> compare(
-            String keyspace, GuardClusterAccess.ReplicaLayout layout, ClientCutover cutover, StepContext context) {
-        String reason = "Keyspace " + keyspace + " may not have been copied to " + cutover.destination() + " yet";
-        // A node that does not know the new replication would compare the old replicas only, and find them equal.
-        long schemaCount = layout.ring().peers().stream()
-                .filter(node -> Set.of(cutover.origin(), cutover.destination()).contains(node.datacenter()))
-                .map(Peer::schemaVersion)
-                .distinct()
-                .count();
-        return schemaCount > 1
-                ? Optional.of(Outcome.waiting(
-                        reason + ". It is compared when all nodes agree on the schema", ClientCutover.POLL_INTERVAL))
-                : cutover.compare(List.of(keyspace), true, reason, clusterAccess, context);
+                        + " to its replication and keep " + origin
+                        + ". Convoy then fills it with a pass, and opens the gate");
     }
 }

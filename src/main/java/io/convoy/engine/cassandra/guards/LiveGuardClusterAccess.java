@@ -4,76 +4,88 @@ import io.convoy.common.base.RunId;
 import io.convoy.engine.cassandra.baseline.HintCounters;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.UnreachableException;
+import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.rebuild.TableReset;
 import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.engine.cassandra.ring.Truncations;
-import io.convoy.engine.cassandra.verify.ComparisonMemory;
 import io.convoy.engine.cassandra.verify.KeyspaceRepairProgress;
+import io.convoy.engine.cassandra.verify.PullJob;
+import io.convoy.engine.cassandra.verify.Pulls;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
-import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.guard.GateHistory;
 import io.convoy.migration.execution.guard.NestedStep;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
-import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Implements the cluster operations of the pre-deletion safety checks against real nodes. For a data comparison or a
+ * Implements the cluster operations of the pre-deletion safety checks against real nodes. For a
  * repair it calls the normal step handler, and keeps that handler's state between polls in the run's persistent notes.
  */
 @Singleton
 final class LiveGuardClusterAccess implements GuardClusterAccess {
 
-    private static final NoteKey<ComparisonMemory> COMPARISON_KEY =
-            new NoteKey<>("guard-memory", ComparisonMemory.class);
     private static final NoteKey<KeyspaceRepairProgress> REPAIR_KEY =
             new NoteKey<>("guard-memory", KeyspaceRepairProgress.class);
 
     private final CassandraConnections connections;
-    private final StepHandler<VerifyDatacenter, ComparisonMemory> comparisonHandler;
+    private final Pulls pulls;
+    private final TableReset tableReset;
+    private final GateHistory gates;
     private final StepHandler<RepairKeyspace, KeyspaceRepairProgress> repairHandler;
     private final ToIntFunction<RunId> furthestStepLookup;
 
     @Inject
     LiveGuardClusterAccess(
             CassandraConnections connections,
-            VerifyDatacenterHandler comparisonHandler,
+            Pulls pulls,
+            TableReset tableReset,
+            GateHistory gates,
             RepairKeyspaceHandler repairHandler,
             RunService runs) {
         this(
                 connections,
-                comparisonHandler,
+                pulls,
+                tableReset,
+                gates,
                 repairHandler,
                 run -> findLastStartedIndex(runs.createReport(run).steps()));
     }
 
     LiveGuardClusterAccess(
             CassandraConnections connections,
-            VerifyDatacenterHandler comparisonHandler,
+            Pulls pulls,
+            TableReset tableReset,
+            GateHistory gates,
             RepairKeyspaceHandler repairHandler,
             ToIntFunction<RunId> furthestStepLookup) {
         this.connections = connections;
-        this.comparisonHandler = comparisonHandler;
+        this.pulls = pulls;
+        this.tableReset = tableReset;
+        this.gates = gates;
         this.repairHandler = repairHandler;
         this.furthestStepLookup = furthestStepLookup;
     }
@@ -125,27 +137,48 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
     }
 
     @Override
-    public boolean canMissWritesUndetected(Cluster cluster, String keyspace) {
-        CqlNode node = connections.forCluster(cluster).connectToAnyNode();
-        return SchemaReader.readKeyspaces(node).stream()
-                .anyMatch(candidate ->
-                        candidate.name().equals(keyspace) && SchemaReader.canMissWritesWithoutHints(node, candidate));
+    public List<Keyspace> readKeyspaces(Cluster cluster) {
+        return SchemaReader.readKeyspaces(connections.forCluster(cluster).connectToAnyNode());
     }
 
     @Override
-    public boolean hasTruncatedTable(Cluster cluster, String keyspace, List<Peer> nodes) {
-        return !Truncations.listTablesAfter(
-                        connections.forCluster(cluster),
-                        nodes.stream().map(Peer::address).toList(),
-                        keyspace,
-                        Instant.EPOCH,
-                        connections.executor())
-                .isEmpty();
+    public Set<String> listTruncatedTables(Cluster cluster, String keyspace, List<Peer> nodes, Instant time) {
+        return Truncations.listTablesAfter(
+                connections.forCluster(cluster),
+                nodes.stream().map(Peer::address).toList(),
+                keyspace,
+                time,
+                connections.executor());
     }
 
     @Override
-    public Outcome pollComparison(VerifyDatacenter comparison, StepContext context) {
-        return NestedStep.poll(comparisonHandler, comparison, context, memoryKey(comparison, context));
+    public long measure(Cluster cluster, List<Peer> nodes, String keyspace, Set<String> tables) {
+        return pulls.measure(cluster, nodes, keyspace, tables);
+    }
+
+    @Override
+    public List<PullJob.Result> pollPulls(List<PullJob> jobs, Optional<Long> plannedThrottle, StepContext context) {
+        return pulls.poll(jobs, plannedThrottle, context);
+    }
+
+    @Override
+    public List<String> listUndersizedKeyspaces(Cluster cluster, WriteFlow flow, List<String> keyspaces) {
+return pulls.listUndersizedKeyspaces(cluster, flow, keyspaces);
+}
+
+@Override
+public void restoreThrottle(Cluster cluster) {
+        pulls.restoreThrottle(cluster);
+    }
+
+    @Override
+    public boolean startTableReset(WriteFlow flow, Keyspace keyspace, List<String> tables, StepContext context) {
+        return tableReset.start(flow, keyspace, tables, context);
+    }
+
+    @Override
+    public boolean mayHaveGateOpened(StepContext context) {
+        return gates.mayHaveOpened(context);
     }
 
     @Override
@@ -157,15 +190,5 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
     @Override
     public int findFurthestStep(RunId run) {
         return furthestStepLookup.applyAsInt(run);
-    }
-
-    private static NoteKey<ComparisonMemory> memoryKey(VerifyDatacenter comparison, StepContext context) {
-        // The scope of a repeated comparison depends on the direction, so a rollback must not finish the gate's earlier
-        // one.
-        boolean isReturn = context.direction() == RunState.Direction.BACK
-                && comparison.purpose() == VerifyDatacenter.Purpose.REPEAT;
-        String kind = comparison.standstill().orElse(false) ? "standstill" : isReturn ? "return" : "comparison";
-        return COMPARISON_KEY.child(
-                context.step(), kind, comparison.datacenter(), String.join(",", comparison.keyspaces()));
     }
 }

@@ -1,48 +1,44 @@
 package io.convoy.engine.cassandra.guards;
 
-import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
-import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
-import io.convoy.engine.cassandra.baseline.OpenLosses;
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.LossEvent;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
-import io.convoy.migration.execution.notes.ImmutableNote;
+import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
+import io.convoy.migration.execution.run.GateClosure;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ClientGate;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
- * Keeps clients from being sent to a new datacenter that may have missed writes since it was compared.
+ * Keeps clients from being sent to a datacenter that may have missed their writes, in either direction.
  *
  * <ol>
- *   <li>Every node must report its hint counters.
- *   <li>The hints for the new datacenter must be delivered, apart from recent ones (see {@link HintBacklog}).
- *   <li>If the {@link UnprovenRanges} have ranges that are due, the proof compares the datacenters again.
+ *   <li>Every node that may hold hints for it must answer.
+ *   <li>Those hints must be delivered, apart from recent ones (see {@link HintBacklog}).
+ *   <li>No pass may be due by the {@link PassRule}. The gate's question names the events that remain.
  * </ol>
- *
- * <p>The start of stopped clients needs this only after a {@link DisturbedDowntime}. A rollback has only the {@link RollbackCatchUp}.
  */
 @Singleton
 final class MissedWritesProof implements ClientGateProof {
 
-    static final String NAME = "missed-writes";
+    static final String NAME = VerifyDatacenter.PROOF;
 
-    private static final NoteKey<Watch> WATCH_KEY = new NoteKey<>("gate-hints", Watch.class);
+    private static final NoteKey<HintBacklog> BACKLOG_KEY = new NoteKey<>("hint-backlog", HintBacklog.class);
 
     /** The time after which a hint that is neither delivered nor listed as pending counts as lost. */
     private static final Duration VANISHED_AFTER = Duration.ofMinutes(1);
@@ -51,34 +47,13 @@ final class MissedWritesProof implements ClientGateProof {
     private static final Duration SLOW_AFTER = Duration.ofMinutes(15);
 
     private final GuardClusterAccess clusterAccess;
-    private final ComparisonBaselines baselines;
 
-    /**
-     * The state of the proof at one gate.
-     *
-     * @param reference the counters at the last poll
-     * @param coveredUpTo is written only by 0.3.0, which ignored the events during the proof's comparison
-     * @param recheck the comparison that is in progress
-     */
-    record Watch(
-            HintLossSnapshot reference, HintBacklog backlog, Optional<Recheck> recheck, Optional<Instant> coveredUpTo)
-            implements ImmutableNote {
-
-        Watch(HintLossSnapshot reference, HintBacklog backlog, Optional<Recheck> recheck) {
-            this(reference, backlog, recheck, Optional.empty());
-        }
-    }
-
-    /** A comparison that the proof has started, with the reason for it. */
-    record Recheck(List<String> keyspaces, boolean isFull, String reason) {
-        Recheck {
-            keyspaces = List.copyOf(keyspaces);
-        }
-    }
-
-    MissedWritesProof(GuardClusterAccess clusterAccess, ComparisonBaselines baselines) {
+    MissedWritesProof(GuardClusterAccess clusterAccess) {
         this.clusterAccess = clusterAccess;
-        this.baselines = baselines;
+    }
+
+    static boolean isWaived(StepContext context) {
+        return StepObjections.isOverruled(context, new GateClosure(NAME, false).toObjection());
     }
 
     @Override
@@ -103,215 +78,174 @@ final class MissedWritesProof implements ClientGateProof {
 
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
-        ClientCutover cutover = ClientCutover.find(position).orElseThrow();
-        Optional<Watch> stored = context.notes().find(noteKey(context)).filter(watch -> !cutover.isRollback());
-        // A restored rollback may have skipped the downtime's comparison, although the clients have used the new nodes.
-        boolean isRestoredRollback = cutover.isRollback() && RestoredRecord.existsIn(context.notes());
-        if (gate.action() == ClientGate.Action.START
-                && !isRestoredRollback
-                && stored.isEmpty()
-                && !new DisturbedDowntime(cutover, clusterAccess, context).needsProof()) {
-            return Optional.empty();
-        }
-        if (cutover.isRollback()) {
-            return new RollbackCatchUp(cutover, clusterAccess, baselines, context).check();
-        }
-        Optional<Recheck> recheck = stored.flatMap(Watch::recheck);
-        Optional<Outcome> comparing = recheck.flatMap(started ->
-                cutover.compare(started.keyspaces(), started.isFull(), started.reason(), clusterAccess, context));
-        if (comparing.isPresent()) {
-            return gate.action() == ClientGate.Action.START
-                    ? comparing.map(outcome -> MissedWritesWaiver.offerDuring(outcome, cutover, context))
-                    : comparing;
-        }
-        // The end of a comparison is stored first, so that a failed read below does not repeat it.
-        stored = stored.map(watch -> save(new Watch(watch.reference(), watch.backlog(), Optional.empty()), context));
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
-        List<String> downNodes = clusterAccess.listDownNodes(context.cluster(), layout.ring()).stream()
-                .map(Peer::address)
-                .toList();
-        if (downNodes.size() > 1) {
-            recordJointOutage(layout.ring(), downNodes, context);
+        ClientCutover cutover = ClientCutover.find(position).orElseThrow().withLateKeyspaces(layout, context);
+        boolean isStrict = PlanQueries.findPassBudget(position.plan()).isEmpty();
+        boolean areClientsStopped = gate.action() == ClientGate.Action.START;
+        PassRequest request =
+                cutover.toRequest(isStrict ? PassRule.Occasion.STRICT_CUTOVER : PassRule.Occasion.CUTOVER);
+        Passes passes = new Passes(clusterAccess, layout, position, context);
+        new GateBriefing(List.of()).saveTo(context.notes(), context.step().word(), NAME);
+        if (!passes.isRunning(request)) {
+            // A restored rollback may have withdrawn the new replicas, behind their guards, and deleted their nodes
+            // since.
+            boolean isWithdrawn = cutover.isRollback()
+                    && passes.listKeyspaces(request).stream()
+                            .allMatch(keyspace -> ClientCutover.isManaged(keyspace.name(), context));
+            if (isWithdrawn || passes.isOriginUnused(request)) {
+                return Optional.empty();
+            }
+            Optional<Outcome> wait = awaitHints(cutover, passes, layout.ring(), areClientsStopped, context);
+            if (wait.isPresent()) {
+                return wait;
+            }
         }
-        if (!downNodes.isEmpty()) {
-            return Optional.of(new Outcome.Blocked(
-                    RunCode.NODES_DOWN,
-                    "Nodes that are down may hold hints for " + cutover.destination() + ". Start "
-                            + String.join(", ", downNodes) + ", or use 'nodetool removenode'",
-                    ClientCutover.POLL_INTERVAL));
+        if (areClientsStopped) {
+            context.streams().skipGaps();
         }
-        return checkCounters(stored, layout, cutover, context);
+        Optional<Outcome> pass = passes.advance(List.of(request));
+        if (pass.isEmpty()) {
+            passes.describeOpenEvents(request)
+                    .ifPresent(events -> new GateBriefing(List.of("Since the latest pass began, " + events
+                                    + ". No time is left for another, so clients of " + cutover.destination()
+                                    + " can miss the writes of these events until the last pass has ended"))
+                            .saveTo(context.notes(), context.step().word(), NAME));
+        }
+        return pass.map(outcome -> isStrict || areClientsStopped || cutover.isRollback()
+                ? offerWaiver(outcome, cutover, context)
+                : outcome);
     }
 
-    /** Once the nodes are back, their start times no longer tell a joint outage from a rolling restart. */
-    private void recordJointOutage(Ring ring, List<String> downNodes, StepContext context) {
-        List<String> liveNodes = ring.addresses().stream()
-                .filter(address -> !downNodes.contains(address))
-                .toList();
-        if (UnprovenRanges.find(context.notes()).isPresent()) {
-            UnprovenRanges.observe(
-                    context.notes(),
-                    clusterAccess.readHintLossSnapshot(context.cluster(), liveNodes, context.now()),
-                    ring);
-        }
-    }
-
-    /** An open gate already shows that no node of either datacenter is down, or is known to have lost a hint. */
+    /** An open gate already shows that no node of either datacenter is down. */
     @Override
     public Optional<String> findReturnObstacle(Position position, StepContext context) {
         if (position.direction() == RunState.Direction.BACK
                 || position.findClientGate().orElseThrow().action() == ClientGate.Action.START) {
             return Optional.empty();
         }
-        ClientCutover back =
-                new ClientCutover(ClientCutover.find(position).orElseThrow().comparison(), true);
-        Ring ring = clusterAccess.readReplicaLayout(context.cluster()).ring();
-        return readHints(ring, back, context).stream()
+        ClientCutover cutover = ClientCutover.find(position).orElseThrow();
+String origin = cutover.origin();
+GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+LossLog log = new Passes(clusterAccess, layout, position, context).observe();
+if (log.hasWrittenAfter(cutover.destination(), Instant.MIN) && log.events().stream().anyMatch(event -> event.isCounted() && event.datacenter().equals(origin))) {
+return Optional.of("Hints were dropped for a node of " + origin + ", and only a rollback pulls those writes");
+}
+List<Peer> holders = layout.ring().peers().stream()
+                .filter(peer -> !peer.datacenter().equals(origin))
+                .toList();
+        return readHints(holders, context).stream()
                         .allMatch(node -> node.pendingFor().isEmpty())
                 ? Optional.empty()
-                : Optional.of("Writes for " + back.destination() + " may still wait as hints on other nodes");
+                : Optional.of("Writes for " + origin + " may still wait as hints on other nodes");
     }
 
-    private Optional<Outcome> checkCounters(
-            Optional<Watch> stored,
-            GuardClusterAccess.ReplicaLayout layout,
-            ClientCutover cutover,
-            StepContext context) {
-        Ring ring = layout.ring();
-        List<GuardClusterAccess.NodeHints> hints = readHints(ring, cutover, context);
-        HintLossSnapshot current =
-                clusterAccess.readHintLossSnapshot(context.cluster(), ring.addresses(), context.now());
-        List<String> silentNodes = ring.peers().stream()
-                .filter(node -> !current.startTimes().containsKey(node.hostId()))
+    /** {@link AvailabilityProof} decides whether a node of the destination may be down. Stopped clients do not wait for idle nodes. */
+    private Optional<Outcome> awaitHints(
+            ClientCutover cutover, Passes passes, Ring ring, boolean areClientsStopped, StepContext context) {
+        LossLog log = passes.observe();
+        List<Peer> down = clusterAccess.listDownNodes(context.cluster(), ring);
+        List<Peer> holders = ring.peers().stream()
+                .filter(peer ->
+                        !peer.datacenter().equals(cutover.destination()) && !(areClientsStopped && log.isIdle(peer)))
+                .toList();
+        List<String> downHolders =
+                holders.stream().filter(down::contains).map(Peer::address).toList();
+        if (!downHolders.isEmpty()) {
+            return Optional.of(new Outcome.Blocked(
+                    RunCode.NODES_DOWN,
+                    "Nodes that are down or cut off may hold hints for " + cutover.destination() + ". Start or replace "
+                            + String.join(", ", downHolders) + ", or restore the network"
+                            + (cutover.isRollback() ? ". " + describeWaiver(cutover, context) : ""),
+                    ClientCutover.POLL_INTERVAL));
+        }
+        List<String> silent = passes.listSilentNodes().stream()
+                .filter(peer -> !down.contains(peer))
                 .map(Peer::address)
                 .toList();
-        if (!silentNodes.isEmpty()) {
+        if (!silent.isEmpty()) {
             return Optional.of(new Outcome.Blocked(
                     RunCode.NODES_UNREADABLE,
-                    "The hint counters of " + String.join(", ", silentNodes)
+                    "The hint counters of " + String.join(", ", silent)
                             + " cannot be read. Check that Convoy reaches their JMX and CQL ports",
                     ClientCutover.POLL_INTERVAL));
         }
-        HintBacklog.Reading reading = new HintBacklog.Reading(
-                hints.stream()
-                        .mapToLong(GuardClusterAccess.NodeHints::totalWritten)
-                        .sum(),
-                countUndelivered(current, cutover),
-                hints.stream().anyMatch(node -> !node.pendingFor().isEmpty()),
-                context.now());
-        // Only a comparison of the whole ring makes up for the hints that are still undelivered.
-        HintBacklog settled = HintBacklog.startingWith(reading.undelivered(), context.now());
-        Optional<Watch> known = stored.or(() -> findBaseline(cutover, context));
-        if (known.isEmpty()) {
-            return startRecheck("No earlier comparison covers every row", true, current, settled, cutover, context);
-        }
-        HintLossSnapshot reference = known.get().reference();
-        UnprovenRanges unproven = UnprovenRanges.observe(context.notes(), current, ring)
-                .adoptBaselines(
-                        cutover.comparison(), baselines, context.cluster().name());
-
-        HintBacklog backlog =
-                known.get().backlog().plusSettled(current.countDeliveriesResetSince(reference, cutover.destination()));
-        if (!unproven.isSmallCluster()) {
-            // The deletion guard still counts these hints as missing.
-            backlog = backlog.plusSettled(unproven.countHintsDiscardedSince(reference, cutover.destination()));
-        }
-        if (current.hasRestartSince(reference, cutover.destination())) {
-            backlog = backlog.withoutWatermark();
-        }
-        backlog = backlog.update(reading);
-        save(new Watch(current.withTime(unproven.observedAt()), backlog, Optional.empty()), context);
-        if (!backlog.isDelivered(context.now())) {
-            Duration wait = backlog.measureWait(context.now());
-            if (reading.isPending() || wait.compareTo(VANISHED_AFTER) < 0) {
-                return Optional.of(awaitDelivery(wait, cutover));
-            }
-
-            unproven.recordVanishedHints(cutover.origin());
-            return startRecheck("Hints were written and never delivered", true, current, settled, cutover, context);
-        }
-        OpenLosses due = cutover.findDueLosses(unproven, layout);
-        return due.isEmpty()
-                ? Optional.empty()
-                : startRecheck(
-                        due.describe() + " since the last comparison",
-                        false,
-                        current.withTime(unproven.observedAt()),
-                        due.affectWholeRing() ? settled : backlog,
-                        cutover,
-                        context);
+        List<GuardClusterAccess.NodeHints> hints = readHints(holders, context);
+        List<String> downAddresses = down.stream().map(Peer::address).toList();
+        // The counters cannot tell the hints that wait for a down node from the others.
+        return awaitBacklog(
+                new HintBacklog.Reading(
+                        hints.stream()
+                                .mapToLong(GuardClusterAccess.NodeHints::totalWritten)
+                                .sum(),
+                        down.isEmpty()
+                                ? log.countOutstandingHints(datacenter -> !datacenter.equals(cutover.destination()))
+                                : 0,
+                        hints.stream().anyMatch(node -> !downAddresses.containsAll(node.pendingFor())),
+                        context.now()),
+                log,
+                cutover,
+                context);
     }
 
-    private Optional<Watch> findBaseline(ClientCutover cutover, StepContext context) {
-        return baselines
-                .findOldestBaseline(
-                        context.cluster().name(),
-                        cutover.destination(),
-                        Set.copyOf(cutover.comparison().keyspaces()))
-                .map(baseline -> new Watch(
-                        baseline,
-                        HintBacklog.startingWith(countUndelivered(baseline, cutover), context.now()),
-                        Optional.empty()));
-    }
-
-    private List<GuardClusterAccess.NodeHints> readHints(Ring ring, ClientCutover cutover, StepContext context) {
-        return ring.peers().stream()
-                .map(Peer::datacenter)
-                .distinct()
-                .filter(datacenter -> !datacenter.equals(cutover.destination()))
-                .flatMap(datacenter -> clusterAccess
-                        .readHints(
-                                context.cluster(),
-                                datacenter,
-                                ring.peersIn(datacenter).stream()
-                                        .map(Peer::address)
-                                        .toList())
-                        .values()
-                        .stream())
-                .toList();
-    }
-
-    private static long countUndelivered(HintLossSnapshot snapshot, ClientCutover cutover) {
-        return snapshot.undelivered().orElse(Map.of()).entrySet().stream()
-                .filter(datacenter -> !datacenter.getKey().equals(cutover.destination()))
-                .mapToLong(Map.Entry::getValue)
-                .sum();
-    }
-
-    private static Outcome awaitDelivery(Duration wait, ClientCutover cutover) {
+    private static Optional<Outcome> awaitBacklog(
+            HintBacklog.Reading reading, LossLog log, ClientCutover cutover, StepContext context) {
+        NoteKey<HintBacklog> key = BACKLOG_KEY.child(cutover.destination());
+        // A restart resets a node's count of written hints, so that newer hints would seem to lie below the watermark.
+        HintBacklog backlog = context.notes()
+                .find(key)
+                .filter(known -> log.streamFailures().noneMatch(event -> event.at()
+                        .isAfter(known.watermarkAt().plusSeconds(1))))
+                .orElse(HintBacklog.UNKNOWN)
+                .update(reading);
+        context.notes().put(key, backlog);
+        if (backlog.isDelivered(context.now())) {
+            return Optional.empty();
+        }
+        Duration wait = backlog.measureWait(context.now());
+        if (!reading.isPending() && wait.compareTo(VANISHED_AFTER) >= 0) {
+            log.record(context.notes(), LossEvent.Cause.VANISHED_HINTS, cutover.origin(), "")
+                    .settleHints(context.notes(), datacenter -> !datacenter.equals(cutover.destination()));
+            return Optional.empty();
+        }
         String reason = "Writes for " + cutover.destination() + " still wait as hints on other nodes";
-        return wait.compareTo(SLOW_AFTER) < 0
-                ? Outcome.waiting(reason, ClientCutover.POLL_INTERVAL)
-                : new Outcome.Blocked(
-                        CassandraCode.HINTS_UNDELIVERED,
-                        reason + ". Check that their delivery is not paused ('nodetool resumehandoff'), or speed it up"
-                                + " with 'nodetool sethintedhandoffthrottlekb'",
-                        ClientCutover.POLL_INTERVAL);
+        return Optional.of(
+                wait.compareTo(SLOW_AFTER) < 0
+                        ? Outcome.waiting(reason, ClientCutover.POLL_INTERVAL)
+                        : new Outcome.Blocked(
+                                CassandraCode.HINTS_UNDELIVERED,
+                                reason
+                                        + ". Check that their delivery is not paused ('nodetool resumehandoff'), or speed it up with 'nodetool sethintedhandoffthrottlekb'",
+                                ClientCutover.POLL_INTERVAL));
     }
 
-    private static Optional<Outcome> startRecheck(
-            String reason,
-            boolean isFull,
-            HintLossSnapshot current,
-            HintBacklog backlog,
-            ClientCutover cutover,
-            StepContext context) {
-        List<String> keyspaces = Stream.concat(
-                        cutover.comparison().keyspaces().stream(),
-                        KeyspaceCopyProof.Findings.load(cutover, context).compared().stream()
-                                .sorted())
-                .distinct()
+    private List<GuardClusterAccess.NodeHints> readHints(List<Peer> holders, StepContext context) {
+        return holders.stream()
+                .collect(
+                        Collectors.groupingBy(Peer::datacenter, Collectors.mapping(Peer::address, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .flatMap(datacenter ->
+                        clusterAccess
+                                .readHints(context.cluster(), datacenter.getKey(), datacenter.getValue())
+                                .values()
+                                .stream())
                 .toList();
-        save(new Watch(current, backlog, Optional.of(new Recheck(keyspaces, isFull, reason))), context);
-        return Optional.of(Outcome.waiting(reason + ", so the datacenters are compared", Duration.ZERO));
     }
 
-    private static Watch save(Watch watch, StepContext context) {
-        context.notes().put(noteKey(context), watch);
-        return watch;
+    /** The outcome stays a wait, which keeps its progress and its waits for permits visible. */
+    private static Outcome offerWaiver(Outcome pass, ClientCutover cutover, StepContext context) {
+        String offer = describeWaiver(cutover, context);
+        return pass instanceof Outcome.Waiting waiting
+                ? waiting.withProgress(
+                                waiting.progress().withDetail(waiting.progress().detail() + ". " + offer))
+                        .addCondition(CassandraCode.RETURN_DELAYED.toCondition(offer))
+                : pass;
     }
 
-    private static NoteKey<Watch> noteKey(StepContext context) {
-        return WATCH_KEY.child(context.step());
+    private static String describeWaiver(ClientCutover cutover, StepContext context) {
+        return "If the clients cannot wait, run 'convoy waive "
+                + context.cluster().name() + " proof:" + NAME + " --reason REASON'."
+                + " They can then miss writes and deletions that they made in " + cutover.origin()
+                + ", until the last pass has ended";
     }
 }

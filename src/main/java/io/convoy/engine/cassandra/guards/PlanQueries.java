@@ -2,12 +2,16 @@ package io.convoy.engine.cassandra.guards;
 
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
+import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.KubernetesStep.RetireCluster;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Pure queries on the steps of a change plan. */
@@ -52,5 +56,18 @@ final class PlanQueries {
                         findSteps(plan, RetireCluster.class).flatMap(retire -> retire.nodes().keySet().stream()))
                 .distinct()
                 .toList();
+    }
+
+    /** Returns empty for a plan of 0.4.0 or older. */
+    static Optional<Duration> findPassBudget(ChangePlan plan) {
+        return findSteps(plan, VerifyDatacenter.class)
+                .flatMap(step -> step.passBudget().stream())
+                .findFirst();
+    }
+
+    static Optional<Long> findThrottle(ChangePlan plan) {
+        return findSteps(plan, RebuildDatacenter.class)
+                .flatMap(step -> step.bytesPerSecond().stream())
+                .findFirst();
     }
 }

@@ -28,8 +28,7 @@ final class ProofLog {
      * The justification for removing one keyspace's replicas.
      *
      * @param checked when the safety check passed
-     * @param proof a sentence that states why the removal was allowed, such as that an earlier row comparison is still
-     *     valid
+     * @param proof a sentence that states why the removal was allowed
      */
     record Entry(String keyspace, Instant checked, String proof) {}
 
@@ -42,9 +41,8 @@ final class ProofLog {
                         new Measurement(
                                 "Proofs before " + removal.leavingDatacenter() + " gave up replicas",
                                 context.now(),
-                                "Immediately before each change, Convoy read every node's start time, lost hints and coordinated writes, and checked them against the mark of the last comparison with "
-                                        + removal.remainingDatacenter() + ". If a write through "
-                                        + removal.leavingDatacenter() + " could have been missed, it compared again.",
+                                "Immediately before each change, Convoy checked that " + removal.remainingDatacenter()
+                                        + " had pulled the keyspace after the clients had left, and read every node's start time, lost hints and coordinated writes.",
                                 List.of("keyspace", "checked", "proof"),
                                 context.notes().findAll(key).stream()
                                         .map(entry -> List.of(
@@ -53,8 +51,8 @@ final class ProofLog {
                                                 entry.proof()))
                                         .toList(),
                                 List.of(
-                                        HINT_ASSUMPTION,
+                                        "The counters do not show files that were lost on a running node.",
                                         "Clients are assumed to use LOCAL_ consistency levels. A write at ONE, TWO or ANY can be acknowledged by the other datacenter alone.",
-                                        "A comparison does not cover waived tables, accepted rows, or the parts outside a sample. system_distributed and system_traces are not compared.")));
+                                        "Waived tables, system_distributed and system_traces get no pass.")));
     }
 }

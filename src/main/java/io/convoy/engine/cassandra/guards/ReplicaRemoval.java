@@ -171,10 +171,6 @@ record ReplicaRemoval(
                         + " acknowledged or kept as hints, and that have not reached the datacenter that stays.");
     }
 
-    boolean isRollback() {
-        return leavingDatacenter.equals(initialComparison.datacenter());
-    }
-
     WriteFlow flow() {
         return new WriteFlow(leavingDatacenter, remainingDatacenter);
     }
@@ -185,21 +181,6 @@ record ReplicaRemoval(
                 leavingDatacenter,
                 "Writes to " + keyspace + " that " + leavingDatacenter + " has and " + remainingDatacenter
                         + " lacks, if any. " + reason);
-    }
-
-    /**
-     * Returns a step that compares this keyspace's rows between the two datacenters.
-     *
-     * @param isFull whether to repeat the whole initial comparison, rather than only the part that lost hints
-     *     have made necessary
-     */
-    VerifyDatacenter toComparison(boolean isFull) {
-        return new VerifyDatacenter(
-                initialComparison.datacenter(),
-                initialComparison.source(),
-                List.of(keyspace),
-                initialComparison.percent(),
-                Optional.of(!isFull));
     }
 
     /** Clients may already use the datacenter while the keyspaces of a later amendment wait for their first comparison. */

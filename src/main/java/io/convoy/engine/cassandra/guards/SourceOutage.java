@@ -1,7 +1,7 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.run.StepContext;
@@ -14,8 +14,7 @@ import java.util.List;
 record SourceOutage(GuardClusterAccess clusterAccess, GuardClusterAccess.ReplicaLayout layout, StepContext context) {
 
     boolean affects(ReplicaRemoval removal) {
-        if (Keyspace.isSystem(removal.keyspace())
-                || UnprovenRanges.find(context.notes()).isEmpty()) {
+        if (Keyspace.isSystem(removal.keyspace()) || !LossLog.existsIn(context.notes())) {
             return false;
         }
         // The new nodes are not read, because they may be dead.
@@ -23,7 +22,8 @@ record SourceOutage(GuardClusterAccess clusterAccess, GuardClusterAccess.Replica
         HintLossSnapshot reading = clusterAccess.readHintLossSnapshot(
                 context.cluster(), sources.stream().map(Peer::address).toList(), context.now());
         int replicas = layout.countReplicas(removal.keyspace(), removal.remainingDatacenter());
-        return UnprovenRanges.observe(context.notes(), reading, layout.ring()).hasQuorumOutage(removal.flow(), replicas)
+        return LossLog.observe(context.notes(), reading, layout.ring())
+                        .hasQuorumFailed(removal.remainingDatacenter(), replicas)
                 || isQuorumDown(
                         sources.stream()
                                 .filter(node -> !reading.hasNode(node.hostId()))

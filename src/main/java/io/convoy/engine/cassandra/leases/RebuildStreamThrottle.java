@@ -6,7 +6,9 @@ import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.model.AdaptiveConcurrencyLimit;
+import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.inventory.model.Cluster;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -25,7 +27,7 @@ import java.util.stream.Collectors;
  * Throttles the streams of old nodes while a datacenter is rebuilt: to the rate in the plan, and further while client
  * latency is high. A change takes effect immediately, even on a rebuild call that runs for hours. The original limits
  * are restored when the step ends or the run pauses. Until then each original value is stored as a {@code Lease}, so
- * that it can be restored after a crash.
+ * that it can be restored after a crash. The same holds for the limit on the new nodes' Paxos repairs.
  */
 @Singleton
 public class RebuildStreamThrottle extends LeaseRestorer {
@@ -52,7 +54,7 @@ public class RebuildStreamThrottle extends LeaseRestorer {
     @Override
     public List<Lease> selectOwnLeases(List<Lease> candidates) {
         return candidates.stream()
-                .filter(lease -> lease.setting().endsWith("MebibytesPerSec"))
+                .filter(lease -> lease.setting().endsWith("MebibytesPerSec") || isPaxosLease(lease))
                 .toList();
     }
 
@@ -105,7 +107,7 @@ public class RebuildStreamThrottle extends LeaseRestorer {
         NodeStreamLimits limits = new NodeStreamLimits(clusterConnections, node);
         Map<String, Double> currentLimits = limits.readLimits();
         Map<String, Double> originalLimits = new HashMap<>(currentLimits);
-        heldLeases.forEach(lease -> originalLimits.put(lease.setting(), Double.valueOf(lease.originalValue())));
+        originalLimits.putAll(toOriginalLimits(heldLeases));
         Map<String, Double> targetLimits = rateTarget.computeLimits(originalLimits);
         Map<String, Double> changes = new HashMap<>(targetLimits);
         changes.entrySet()
@@ -134,6 +136,36 @@ public class RebuildStreamThrottle extends LeaseRestorer {
             }
         });
         return newLeases;
+    }
+
+    /**
+     * Limits the Paxos repair of a new node's next rebuild call to the given keyspaces. With Paxos v2, every call would
+     * otherwise first repair each range of each table of all keyspaces, together with the old nodes.
+     */
+    public void limitPaxosRepair(Cluster cluster, RunId run, String node, Set<String> keyspaces) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        PaxosRepairExclusions exclusions = new PaxosRepairExclusions(clusterConnections.jmxNode(node));
+        if (!clusterConnections.capabilities(node).has(NodeFeature.PAXOS_REPAIR) || !exclusions.canReplace()) {
+            return;
+        }
+        Set<String> others = new HashSet<>(SchemaReader.readAllReplications(clusterConnections.cqlNode(node))
+                .keySet());
+        others.removeAll(keyspaces);
+        Lease lease = new Lease(run, node, PaxosRepairExclusions.ATTRIBUTE, "");
+        if (!leases.listLeases(cluster.name()).contains(lease)) {
+            leases.acquireLeases(cluster.name(), List.of(lease));
+        }
+        exclusions.replace(others);
+    }
+
+    private static boolean isPaxosLease(Lease lease) {
+        return lease.setting().equals(PaxosRepairExclusions.ATTRIBUTE);
+    }
+
+    private static Map<String, Double> toOriginalLimits(List<Lease> nodeLeases) {
+        return nodeLeases.stream()
+                .filter(lease -> !isPaxosLease(lease))
+                .collect(Collectors.toMap(Lease::setting, lease -> Double.valueOf(lease.originalValue())));
     }
 
     private static boolean isSame(double first, double second) {
@@ -168,10 +200,10 @@ public class RebuildStreamThrottle extends LeaseRestorer {
                 leasesByNode.keySet(),
                 node -> {
                     List<Lease> nodeLeases = leasesByNode.getOrDefault(node, List.of());
-                    new NodeStreamLimits(clusterConnections, node)
-                            .writeLimits(nodeLeases.stream()
-                                    .collect(Collectors.toMap(
-                                            Lease::setting, lease -> Double.valueOf(lease.originalValue()))));
+                    new NodeStreamLimits(clusterConnections, node).writeLimits(toOriginalLimits(nodeLeases));
+                    if (nodeLeases.stream().anyMatch(RebuildStreamThrottle::isPaxosLease)) {
+                        new PaxosRepairExclusions(clusterConnections.jmxNode(node)).restore();
+                    }
                     leases.releaseLeases(cluster.name(), nodeLeases);
                     return nodeLeases.size();
                 },

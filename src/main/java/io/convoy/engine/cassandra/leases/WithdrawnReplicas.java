@@ -6,13 +6,14 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Records the keyspaces whose replicas in the new datacenter the rebuild step has temporarily removed, in order to
+ * Records the keyspaces whose replicas in the new datacenter a reset has temporarily removed, in order to
  * clear their data there. Each removal is stored as a lease, so that it is audited and does not count as drift. Unlike
  * other leases, it is not restored if the run ends in the meantime, because the replicas would be empty.
  */
@@ -61,7 +62,8 @@ public class WithdrawnReplicas extends LeaseRestorer {
     @Override
     public boolean isNeededAt(Position position) {
         return position.direction() == RunState.Direction.BACK
-                || position.currentSteps(RebuildDatacenter.class).findAny().isPresent();
+                || position.currentSteps(RebuildDatacenter.class).findAny().isPresent()
+                || position.currentSteps(VerifyDatacenter.class).findAny().isPresent();
     }
 
     @Override

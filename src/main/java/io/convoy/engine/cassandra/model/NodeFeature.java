@@ -10,8 +10,8 @@ public enum NodeFeature {
     CLIENT_LIST(4, 0),
     /** The node counts the writes that it coordinates for each table. Without this, it only has a total. */
     WRITES_BY_TABLE(4, 0),
-    /** A repair can compare Merkle trees without streaming. */
-    PREVIEW_REPAIR(4, 0),
+    /** The node lists the sizes of its tables. */
+    TABLE_SIZES(4, 0),
     /** The node can read its seeds again from its configuration file, and report them. */
     SEED_LIST(4, 0),
     /** A read at a local consistency level stays in its datacenter, whatever {@code read_repair_chance} says. */

@@ -13,7 +13,6 @@ import io.convoy.migration.plan.model.GeneralStep.Gate;
 import io.convoy.migration.plan.model.GeneralStep.Webhook;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepDraft;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,9 +26,6 @@ import java.util.Optional;
  * in a datacenter.
  */
 final class ClientCutoverSteps {
-
-    /** This does not grow with the data, because the gate compares what has been missed before it asks for the stop. */
-    private static final Duration EXPECTED_STANDSTILL_COMPARISON = Duration.ofSeconds(30);
 
     private final DatacenterMigration migration;
     private final PlanningPolicy policy;
@@ -46,40 +42,45 @@ final class ClientCutoverSteps {
     List<StepDraft> createSteps() {
         StepDraft proof = ClientSteps.draftClientsMovedProof(migration);
         if (!migration.hasTransactions()) {
-            return List.of(draftClientMove(), proof);
+            return List.of(draftPassBeforeCutover("catch-up-"), draftClientMove(), proof);
         }
         // The steps' undo actions are chosen so that a rollback, which runs them last to first, follows the same
-        // sequence as this list: stop the clients, compare the data, and start the clients, but this time in the old
+        // sequence as this list: stop the clients, catch up, and start the clients, but this time in the old
         // datacenter.
         return List.of(
-                draftComparisonBeforeStop(),
+                draftPassBeforeCutover("verify-before-stop-"),
                 draftClientStop(),
                 draftClientsStoppedProof(),
                 draftFinishTransactions(),
                 draftHintDelivery(),
-                draftComparisonWhileStopped(),
+                draftPassWhileStopped(),
                 draftClientStart(),
                 proof.undoneBy(
-                        createComparison(false),
-                        "The datacenters are compared before the clients stop, to keep their downtime short."));
+                        createPass(false),
+                        "A pass that is due runs before the clients stop, to keep their downtime short."));
     }
 
-    /**
-     * Creates a step that compares the rows of both datacenters again, covering only the ranges in which a replica may
-     * have missed a write since the last comparison.
-     *
-     * @param areClientsStopped whether the step runs during the downtime, in which case counter tables and materialized
-     *     views are left to a later comparison
-     */
-    private VerifyDatacenter createComparison(boolean areClientsStopped) {
-        return KeyspaceDrafts.of(migration, policy)
-                .createRepeatedComparison(migration.comparedKeyspaces(), areClientsStopped);
+    private VerifyDatacenter createPass(boolean areClientsStopped) {
+        return KeyspaceDrafts.of(migration, policy).createPass(migration.comparedKeyspaces(), areClientsStopped);
     }
 
-    private StepDraft draftComparisonBeforeStop() {
-        return draftComparison("verify-before-stop-", " before the clients stop", false)
-                .withReason("Whatever is compared and repaired now does not prolong the clients' downtime.")
-                .notUndone("This step changes nothing.");
+    /** The first datacenter's step does the work of all. */
+    private StepDraft draftPassBeforeCutover(String idPrefix) {
+        boolean isFirst = CutoverPhase.listTargets(migration).indexOf(target) == 0;
+        return StepDraft.of(
+                        CutoverPhase.PHASE,
+                        idPrefix + target,
+                        "Pull what " + target + " has missed since the copy",
+                        createPass(false),
+                        isFirst ? policy.rates().estimateJointPass(migration) : CutoverPhase.SAMPLE_INTERVAL)
+                .withTimeLimit(CutoverPhase.OPERATOR_TIME_LIMIT)
+                .withReason(
+                        "If anything that can lose a write has happened, such as a restart, one pass runs: each new replica pulls from its sources, and nothing is streamed to "
+                                + source + ". The pass is repeated only while all fit into "
+                                + DurationText.format(VerifyDatacenter.PASS_BUDGET)
+                                + ", after a counted loss, or for tables with transactions. A table whose gc_grace_seconds an outage has outlasted is first emptied in "
+                                + target + ".")
+                .notUndone("This step changes only the new replicas.");
     }
 
     private StepDraft draftHintDelivery() {
@@ -96,26 +97,20 @@ final class ClientCutoverSteps {
                         "Transactions in " + target + " are finished before clients go back.");
     }
 
-    private StepDraft draftComparisonWhileStopped() {
-        return draftComparison("verify-standstill-", " while the clients are stopped", true)
+    private StepDraft draftPassWhileStopped() {
+        return StepDraft.of(
+                        CutoverPhase.PHASE,
+                        "verify-standstill-" + target,
+                        "Check that " + target + " has every commit",
+                        createPass(true),
+                        policy.rates().estimatePass(0))
+                .withTimeLimit(CutoverPhase.OPERATOR_TIME_LIMIT)
                 .withReason(
                         "If " + target
-                                + " lacked a commit, the same IF NOT EXISTS could succeed there a second time, and its later timestamp would hide that from every later comparison. Restart no node while the clients are down: its data would be compared again.")
+                                + " lacked a commit, the same IF NOT EXISTS could succeed there a second time, and no later pass would correct that. Restart no node while the clients are down: a pass may become due.")
                 .undoneBy(
                         new ProveNoClients(target, CutoverPhase.SAMPLE_INTERVAL),
                         "No client starts on " + source + " again before the last one has left " + target + ".");
-    }
-
-    private StepDraft draftComparison(String idPrefix, String titleSuffix, boolean areClientsStopped) {
-        return StepDraft.of(
-                        CutoverPhase.PHASE,
-                        idPrefix + target,
-                        "Compare " + target + " with " + source + titleSuffix,
-                        createComparison(areClientsStopped),
-                        areClientsStopped
-                                ? EXPECTED_STANDSTILL_COMPARISON
-                                : policy.rates().estimateSecondComparison(migration))
-                .withTimeLimit(StepDraft.defaultLimit(policy.rates().estimateComparison(migration)));
     }
 
     private StepDraft draftClientMove() {
@@ -132,7 +127,7 @@ final class ClientCutoverSteps {
                 .undoneBy(
                         createMoveClientsGate(target, source),
                         "The clients move back to " + source
-                                + ". It may lack writes that it missed meanwhile, so both sides are compared before "
+                                + ". It may lack writes that it missed meanwhile, so it runs a pass before "
                                 + target + " loses any replica.");
     }
 
@@ -163,7 +158,7 @@ final class ClientCutoverSteps {
                         source,
                         "The first client may start on " + target + " only after the last one has left " + source + ".")
                 .undoneBy(
-                        createComparison(true),
+                        createPass(true),
                         source + " must have every commit of " + target
                                 + " before the clients start there. If they never started on " + target
                                 + ", no commit is at risk if you override this undo.");

@@ -10,8 +10,7 @@ import java.util.Map;
 interface ComparisonSettings {
 
     /**
-     * The percentage of each keyspace that is compared, by environment. Environments that are not listed are compared
-     * in full.
+     * The percentage of each keyspace that is compared, by environment. Environments that are not listed get a bounded sample.
      */
     Map<Environment, Integer> percent();
 

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.planning;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.WorkRates;
@@ -7,6 +8,7 @@ import io.convoy.migration.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.migration.plan.model.CassandraStep.DeliverHints;
 import io.convoy.migration.plan.model.CassandraStep.ExtendRoles;
 import io.convoy.migration.plan.model.CassandraStep.RestrictRoles;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
@@ -45,7 +47,7 @@ final class CutoverPhase {
             steps.add(draftRoleExtension());
         }
         steps.addAll(new ClientCutoverSteps(migration, policy).createSteps());
-        steps.addAll(List.of(draftHintDelivery(), draftSecondComparison()));
+        steps.addAll(List.of(draftHintDelivery(), draftPassAfterCutover()));
         return steps;
     }
 
@@ -94,22 +96,35 @@ final class CutoverPhase {
                 .notUndone("This step changes nothing.");
     }
 
-    private StepDraft draftSecondComparison() {
+    /** Lists the new datacenters that get clients, in the plan's order. */
+    static List<String> listTargets(DatacenterMigration migration) {
+        return migration.allMigrationsOfPlan().stream()
+                .filter(DatacenterMigration::replacesSource)
+                .map(DatacenterMigration::targetName)
+                .toList();
+    }
+
+    private StepDraft draftPassAfterCutover() {
         String target = migration.targetName();
+        List<String> targets = listTargets(migration);
+        boolean isLast = targets.indexOf(target) == targets.size() - 1;
         return StepDraft.of(
                         PHASE,
                         "verify-again-" + target,
-                        "Compare " + target + " with " + migration.source() + " again",
-                        KeyspaceDrafts.of(migration, policy)
-                                .createRepeatedComparison(migration.comparedKeyspaces(), false),
-                        rates.estimateSecondComparison(migration))
-                .withTimeLimit(StepDraft.defaultLimit(rates.estimateComparison(migration)))
+                        isLast
+                                ? "Run the last pass to " + String.join(" and ", targets)
+                                : "Pull what " + target + " has missed during the cutover",
+                        KeyspaceDrafts.of(migration, policy).createPass(migration.comparedKeyspaces(), false),
+                        isLast ? rates.estimateJointPass(migration) : SAMPLE_INTERVAL)
+                .withTimeLimit(OPERATOR_TIME_LIMIT)
                 .withReason(
-                        "Moving the clients may have taken days. A new node that was down for longer than hints are"
-                                + " kept (three hours) lacks the writes of that time, and the next steps remove the"
-                                + " copies that could repair it. Only the ranges of nodes with lost hints are compared, and the tables that hints do not cover, such as counters."
-                                + " An old node that was restarted may have forgotten hints: then each keyspace is compared in full immediately before its withdrawal.")
-                .notUndone("This step changes nothing.");
+                        isLast
+                                ? "All clients have left, so the old side's writes are final. This pass always runs, and gives the new replicas whatever a quorum of the old ones has."
+                                        + " Later events get " + DurationText.format(VerifyDatacenter.PASS_BUDGET)
+                                        + " for further passes. Each node is expected to read its data at "
+                                        + rates.validationRate() + " a second."
+                                : "The rule from before the cutover still applies. The last pass follows the last cutover, because every old datacenter coordinates writes for the others.")
+                .notUndone("This step changes only the new replicas.");
     }
 
     /**

@@ -77,7 +77,7 @@ public record KeyspaceDrafts(Cluster cluster, PlanningPolicy policy, String sour
         return StepDraft.of(
                 "verification",
                 "verify-" + target,
-                "Compare " + target + " with " + source,
+                "Compare a sample of " + target + " with " + source,
                 new VerifyDatacenter(
                         target,
                         source,
@@ -87,14 +87,15 @@ public record KeyspaceDrafts(Cluster cluster, PlanningPolicy policy, String sour
                 comparisonTime);
     }
 
-    VerifyDatacenter createRepeatedComparison(List<String> keyspaces, boolean areClientsStopped) {
+    VerifyDatacenter createPass(List<String> keyspaces, boolean areClientsStopped) {
         return new VerifyDatacenter(
                 target,
                 source,
                 keyspaces,
-                policy.findSamplePercentages(cluster, keyspaces),
+                Optional.empty(),
                 Optional.of(true),
-                areClientsStopped ? Optional.of(true) : Optional.empty());
+                areClientsStopped ? Optional.of(true) : Optional.empty(),
+                Optional.of(VerifyDatacenter.PASS_BUDGET));
     }
 
     /** Adds keyspaces to a comparison. Those that it already has keep their approved percentages. */
@@ -103,17 +104,20 @@ public record KeyspaceDrafts(Cluster cluster, PlanningPolicy policy, String sour
                 .filter(keyspace -> !step.keyspaces().contains(keyspace))
                 .toList();
         Map<String, Integer> percent = new TreeMap<>(step.percent().orElse(Map.of()));
-        policy.findSamplePercentages(cluster, added).ifPresent(percent::putAll);
+        policy.findSamplePercentages(cluster, added)
+                .filter(any -> step.purpose() != VerifyDatacenter.Purpose.REPEAT)
+                .ifPresent(percent::putAll);
         return new VerifyDatacenter(
                 target,
                 source,
                 Stream.concat(step.keyspaces().stream(), added.stream()).toList(),
                 percent.isEmpty() ? Optional.empty() : Optional.of(percent),
                 step.again(),
-                step.standstill());
+                step.standstill(),
+                step.passBudget());
     }
 
-    /** Drafts the removal of old replicas. Its limit allows for its guard, which may compare the keyspace again. */
+    /** Drafts the removal of old replicas. Its limit allows for its guard, which may wait for hints and nodes. */
     public static StepDraft draftWithdrawal(
             String source, SetReplication step, Duration expected, Duration comparisonTime) {
         return StepDraft.of(

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.planning;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.preflight.KeyspaceMigration;
@@ -9,10 +10,12 @@ import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.plan.model.CassandraStep.DeliverHints;
 import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
 import io.convoy.migration.plan.model.CassandraStep.ReleaseSchema;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -54,7 +57,7 @@ final class RebuildPhase {
     }
 
     private StepDraft draftViewRepair(String keyspace, Optional<Duration> longestFreeze) {
-        return drafts.draftViewRepair(keyspace, longestFreeze, rates.estimateComparison(migration))
+        return drafts.draftViewRepair(keyspace, longestFreeze, rates.estimatePass(migration))
                 .withReason("A view and its table are on different nodes and are copied at different times. If a row"
                         + " changed in between, the new view may still have its old entry. Only a repair"
                         + " removes it.")
@@ -113,11 +116,11 @@ final class RebuildPhase {
                                 + " different replica of the source, so that whatever a quorum of "
                                 + migration.source() + " had before the copy, a quorum read in "
                                 + target
-                                + " finds. If a new node misses a write during the copy, only the later comparison"
-                                + " finds it. " + rates.explainRebuildEstimate(migration))
+                                + " finds. If a new node misses a write during the copy, a later pass" + " brings it. "
+                                + rates.explainRebuildEstimate(migration))
                 .undoneBy(
                         new DeliverHints(target),
-                        "The new nodes first deliver their hints. If the run had passed the comparison, both sides are also compared before each keyspace loses its new replicas.");
+                        "The new nodes first deliver their hints. If clients may have written there, the old replicas also run a pass before each keyspace loses its new replicas.");
     }
 
     private StepDraft draftSchemaRelease() {
@@ -136,18 +139,24 @@ final class RebuildPhase {
 
     private StepDraft draftComparison() {
         String target = migration.targetName();
-        return drafts.draftComparison(migration.comparedKeyspaces(), false, rates.estimateComparison(migration))
+        // A datacenter that gets no clients from this plan has no later step for its pass.
+        Duration expected = rates.estimateSample(
+                        migration,
+                        drafts.policy()
+                                .findSamplePercentages(migration.cluster(), migration.comparedKeyspaces())
+                                .orElse(Map.of()))
+                .plus(migration.replacesSource() ? Duration.ZERO : rates.estimatePass(migration));
+        return drafts.draftComparison(migration.comparedKeyspaces(), false, expected)
                 .withReason(
-                        "A successful rebuild does not prove that the data is complete: it reads one replica of each"
-                                + " range, and reports success even when it streamed nothing. system_distributed and"
-                                + " system_traces are left out, because every repair writes to them. "
-                                + rates.explainComparisonEstimate(migration))
+                        "A rebuild reports success even when it has streamed nothing. Convoy checks each node's size, and reads rows of every table for at most "
+                                + DurationText.format(VerifyDatacenter.LONGEST_SAMPLE)
+                                + ", unless 'compare' sets their share. Any doubt makes a pass due.")
                 .undoneBy(
                         ClientSteps.createNoClientsProof(target, migration),
                         "This check has nothing to undo. But from here on a rollback removes replicas from " + target
                                 + ", so it first checks that no client is left there.")
                 .withTimeLimit(ClientSteps.limitWithQuietTime(
-                        StepDraft.defaultLimit(rates.estimateComparison(migration)), migration));
+                        StepDraft.defaultLimit(expected).plus(VerifyDatacenter.LONGEST_SAMPLE), migration));
     }
 
     /**

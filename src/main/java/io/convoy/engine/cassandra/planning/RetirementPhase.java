@@ -97,7 +97,7 @@ final class RetirementPhase {
                 .withReason("A node that is still a replica must stream its data away before it leaves, to nodes that"
                         + " leave next. Without replicas each node leaves within seconds."
                         + (migration.comparedKeyspaces().contains(keyspace.name())
-                                ? " Convoy first checks that no hint is left and that the last comparison still holds."
+                                ? " Convoy first checks that no hint is left and that the last pass has ended."
                                 : ""));
     }
 
@@ -129,8 +129,8 @@ final class RetirementPhase {
         return KeyspaceDrafts.draftWithdrawal(
                 migration.source(),
                 new SetReplication(keyspace.name(), replication),
-                rates.estimateWithdrawal(migration, keyspace),
-                rates.estimateComparison(migration));
+                rates.schemaChange(),
+                rates.estimatePass(migration));
     }
 
     private List<StepDraft> draftDecommissions() {

@@ -194,7 +194,7 @@ final class SafetyPhase {
     private Duration estimateRepairDuration(KeyspaceMigration keyspace) {
         return keyspace.isSystem()
                 ? policy.rates().estimateSmallRepair()
-                : policy.rates().estimateComparison(migration).multipliedBy(2);
+                : policy.rates().estimatePass(migration).multipliedBy(2);
     }
 
     private StepDraft draftRepairBeforeChange(KeyspaceMigration keyspace) {

@@ -1,5 +1,8 @@
 package io.convoy.engine.cassandra.preflight;
 
+import io.convoy.common.base.DurationText;
+import io.convoy.engine.cassandra.model.NodeFeature;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +18,7 @@ final class GeneralMigrationNotes {
 
     static List<Finding> collectNotes(DatacenterMigration migration, PlanningPolicy policy) {
         List<Finding> notes = new ArrayList<>();
-        if (!migration.cluster().movesWithinKubernetes()) {
+        if (!migration.cluster().movesWithinKubernetes() && migration.sourceHas(NodeFeature.ALL_SETTINGS)) {
             notes.add(PreflightCheck.note(
                     "settings",
                     "The new nodes inherit the old ones' settings, except for addresses, paths and the sizes that Cassandra"
@@ -42,6 +45,15 @@ final class GeneralMigrationNotes {
                     "Convoy lists only the clients that are connected now, and takes a few seconds without a request as the sign that all have"
                             + " moved. It misses a periodic job that does not run before the old replicas are withdrawn.",
                     "Set target.clientsQuiet to the period of the slowest job."));
+        }
+        if (migration.replacesSource()) {
+            notes.add(
+                    PreflightCheck.note(
+                            "stale rows",
+                            "Passes are repeated for at most " + DurationText.format(VerifyDatacenter.PASS_BUDGET)
+                                    + " before the cutover, and as long after the last pass. Where that does not suffice, moved clients can miss the writes"
+                                    + " that a later crash or lost node has kept from the new side, until the last pass has ended. A joint failure of new nodes after that pass is the cluster's own risk.",
+                            "The cutover's question names such events. Restart no node between the pass and the cutover if an application cannot tolerate stale rows."));
         }
         return notes;
     }

@@ -65,7 +65,7 @@ final class KeyspaceChecks {
                 : Stream.of(PreflightCheck.note(
                         "deleted rows",
                         "Deleted rows can come back in " + keyspaces
-                                + " if a replica missed their deletion and was not repaired within gc_grace_seconds. The comparison's quorum reads and repairs copy such a row to other replicas, also in "
+                                + " if a replica missed their deletion and was not repaired within gc_grace_seconds. The copy brings such a row to a new replica. Like any quorum read, the sample can spread it in "
                                 + migration.source() + ".",
                         "The move needs no repair first, and "
                                 + (migration.existingDatacenters().size() > 1
@@ -207,10 +207,13 @@ final class KeyspaceChecks {
                         + " With replicas set per datacenter, rows belong on other nodes: reads may miss rows until"
                         + " the following repair has ended.",
                 "The " + conversion
-                        + " and repairs it before and after. If clients cannot tolerate missing rows, do it"
-                        + " yourself at a quiet time: repair it, set the clients to consistency ALL, change it and"
-                        + " repair it again. At ALL, requests fail while a replica is down. Then restore the"
-                        + " clients' level, and plan again.");
+                        + " and repairs it before and after."
+                        + (keyspace.isSystem()
+                                ? ""
+                                : " If clients cannot tolerate missing rows, do it"
+                                        + " yourself at a quiet time: repair it, set the clients to consistency ALL, change it and"
+                                        + " repair it again. At ALL, requests fail while a replica is down. Then restore the"
+                                        + " clients' level, and plan again."));
     }
 
     private static Stream<Finding> checkEnoughNodesForReplicas(DatacenterMigration migration, Topology topology) {

@@ -15,8 +15,8 @@ import java.util.TreeMap;
  * @param superuser the name of the role that Convoy creates for itself
  * @param password the location of that role's password
  * @param rates the rates from which step durations are estimated
- * @param comparedPercentByEnvironment the percentage of each keyspace that is compared between datacenters; 100 for an
- *     environment that is not listed
+ * @param comparedPercentByEnvironment the percentage of each keyspace that is compared between datacenters; an
+ *     environment that is not listed gets the bounded sample
  */
 public record PlanningPolicy(
         String superuser,
@@ -29,31 +29,27 @@ public record PlanningPolicy(
     }
 
     /**
-     * Creates a policy under which a migration verifies all rows against the old datacenter, rather than a sample, in
-     * every environment.
+     * Creates a policy with the bounded sample in every environment.
      */
     public PlanningPolicy(String superuser, SecretReference password, WorkRates rates) {
         this(superuser, password, rates, Map.of());
     }
 
     /**
-     * Returns, by keyspace, the percentage of data to compare between the old and the new datacenter. Keyspaces that
-     * are compared in full are left out, and the result is empty if all of them are.
+     * Returns, by keyspace, the percentage of data to compare between the old and the new datacenter. Keyspaces with the bounded sample are left out, and the result is empty if all of them are.
      */
     public Optional<Map<String, Integer>> findSamplePercentages(Cluster cluster, List<String> keyspaces) {
         Map<String, Integer> percentByKeyspace = new TreeMap<>();
-        int defaultPercent = comparedPercentByEnvironment.getOrDefault(cluster.environment(), 100);
+        Optional<Integer> defaultPercent = Optional.ofNullable(comparedPercentByEnvironment.get(cluster.environment()));
         keyspaces.forEach(keyspace -> {
             boolean isUserKeyspace = !keyspace.startsWith("system_");
-            int percent = cluster.target().stream()
+            cluster.target().stream()
                     .flatMap(target -> target.keyspaces().stream())
                     .filter(options -> options.name().equals(keyspace))
                     .findFirst()
                     .flatMap(KeyspaceOptions::percent)
-                    .orElse(isUserKeyspace ? defaultPercent : 100);
-            if (percent < 100) {
-                percentByKeyspace.put(keyspace, percent);
-            }
+                    .or(() -> defaultPercent.filter(any -> isUserKeyspace))
+                    .ifPresent(percent -> percentByKeyspace.put(keyspace, percent));
         });
         return percentByKeyspace.isEmpty() ? Optional.empty() : Optional.of(percentByKeyspace);
     }

@@ -34,7 +34,7 @@ final class WeakerProofChecks {
             findings.add(PreflightCheck.note(
                     "proof of hint delivery",
                     name
-                            + " does not list its pending hints. Convoy infers them from the counters of written and delivered hints, and compares the datacenters again if some were never delivered.",
+                            + " does not list its pending hints. Convoy infers them from the counters of written and delivered hints, and takes those that were never delivered as a reason for a pass.",
                     "Do not pause or truncate hints during the move."));
         }
         if (!version.has(NodeFeature.PAXOS_REPAIR) && migration.hasTransactions()) {
@@ -45,19 +45,14 @@ final class WeakerProofChecks {
                                     + " has no Paxos repair. While the clients are stopped, Convoy instead scans system.paxos on every node and reads each unfinished partition at LOCAL_SERIAL.",
                             "Check the size of system.paxos with 'nodetool tablestats', and allow for its scan in the downtime."));
         }
-        if (!version.has(NodeFeature.PREVIEW_REPAIR)) {
-            findings.add(PreflightCheck.warning(
-                    "proof of the comparison",
-                    name
-                            + " cannot compare Merkle trees without repairing. Convoy reads every row at LOCAL_QUORUM from both datacenters, which takes much longer and does not compare single replicas or tombstones.",
-                    "Repair the new datacenter after the move. For large keyspaces, consider comparing a sample."));
-        }
+
         if (!version.has(NodeFeature.ALL_SETTINGS)) {
-            findings.add(PreflightCheck.warning(
-                    "settings of the new nodes",
-                    name
-                            + " reports only a few settings. Convoy neither copies nor checks the others, among them encryption, storage_port, role_manager, commitlog_sync, commitlog_segment_size_in_mb, cdc_enabled, enable_user_defined_functions and the seeds. It takes any authorizer for CassandraAuthorizer.",
-                    "Copy what the old nodes' cassandra.yaml sets into target.settings."));
+            findings.add(
+                    PreflightCheck.warning(
+                            "settings of the new nodes",
+                            name
+                                    + " reports only a few settings. Convoy neither copies nor checks the others, among them encryption, storage_port, role_manager, commitlog_sync, commitlog_segment_size_in_mb, cdc_enabled, enable_user_defined_functions and the seeds. It takes any authorizer for CassandraAuthorizer.",
+                            "Copy what the old nodes' cassandra.yaml sets into target.settings, except addresses, seeds and tokens."));
         } else if (migration.sourceSettings().isUnreported("client_encryption_options.keystore")
                 && usesEncryption(migration.sourceSettings())) {
             findings.add(PreflightCheck.warning(

@@ -1,13 +1,13 @@
 package io.convoy.engine.cassandra.preflight;
 
 import io.convoy.common.base.ByteSize;
-import io.convoy.engine.cassandra.model.CassandraVersion;
-import io.convoy.engine.cassandra.model.NodeFeature;
+import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.PlannedNode;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The expected speeds of a Cassandra cluster, from which plans estimate their durations. Data sizes are first rounded
@@ -41,7 +41,6 @@ public record WorkRates(
             Duration.ofSeconds(30),
             Duration.ofMinutes(1));
 
-    private static final Duration MAX_GRADUAL_REBUILD = Duration.ofHours(8);
     /** The minimum estimated duration of a group of concurrent node rebuilds, and of an SSTable checksum check. */
     private static final Duration MIN_REBUILD_DURATION = Duration.ofSeconds(10);
 
@@ -60,17 +59,9 @@ public record WorkRates(
         return estimateRebuild(migration, chooseRebuildConcurrency(migration));
     }
 
-    /**
-     * Returns how many new nodes are rebuilt at the same time. Normally this is one for every three source nodes, so
-     * that most replicas of each row serve only clients. If that would take more than eight hours, all nodes are
-     * rebuilt at once and every source streams at its limit.
-     */
+    /** All new nodes are rebuilt at once. The throttle and the latency brake protect the clients. */
     public int chooseRebuildConcurrency(DatacenterMigration migration) {
-        int nodeCount = migration.target().nodeCount();
-        int gradualConcurrency = Math.max(1, Math.min(migration.sourceNodes().size() / 3, nodeCount));
-        return estimateRebuild(migration, gradualConcurrency).compareTo(MAX_GRADUAL_REBUILD) <= 0
-                ? gradualConcurrency
-                : nodeCount;
+        return migration.target().nodeCount();
     }
 
     private Duration estimateRebuild(DatacenterMigration migration, int concurrency) {
@@ -122,48 +113,51 @@ public record WorkRates(
                 + " a second.";
     }
 
-    /**
-     * Estimates the time in which the source nodes, working in parallel, build Merkle trees of all their data. It adds
-     * 50 %, because nodes wait for other replicas of the same ranges.
-     */
-    public Duration estimateComparison(DatacenterMigration migration) {
-        return estimateComparison(bytesPerReader(migration));
+    /** Estimates a pass, in which all nodes build Merkle trees of their data. The side with fewer nodes ends last. */
+    public Duration estimatePass(DatacenterMigration migration) {
+        return estimatePass(divideRoundingUp(
+                bytesOfSource(migration),
+                Math.max(
+                        1,
+                        Math.min(
+                                migration.sourceNodes().size(),
+                                migration.target().nodeCount()))));
     }
 
-    /** Like {@link #estimateComparison(DatacenterMigration)}, for a known amount of data on each node. */
-    public Duration estimateComparison(long bytesPerNode) {
-        Duration readDuration = computeTransferTime(bytesPerNode, validationRate);
-        return roundLongDuration(
-                max(MIN_COMPARISON_DURATION, readDuration.multipliedBy(3).dividedBy(2)));
+    /** Like {@link #estimatePass(DatacenterMigration)}, for a known amount of data on each node. */
+    public Duration estimatePass(long bytesPerNode) {
+        return roundLongDuration(max(MIN_COMPARISON_DURATION, estimatePulls(bytesPerNode)));
     }
 
-    /**
-     * Estimates the duration of the second comparison of the datacenters' rows, which precedes the removal of the old
-     * datacenter. It covers only data for which a write may have been missed since the first comparison, which is
-     * usually very little, so the estimate is a twentieth of the first.
-     */
-    public Duration estimateSecondComparison(DatacenterMigration migration) {
-        return roundLongDuration(
-                max(MIN_COMPARISON_DURATION, estimateComparison(migration).dividedBy(20)));
+    /** Adds a quarter to the time for reading, because nodes stream differences and wait for their sources. */
+    public Duration estimatePulls(long bytesPerNode) {
+        return computeTransferTime(bytesPerNode + bytesPerNode / 4, validationRate);
     }
 
-    /**
-     * Estimates the removal of one keyspace's old replicas. If an old node has restarted since the first comparison, the
-     * keyspace is compared once more before. A move of large nodes lasts so long that this is the rule.
-     */
-    public Duration estimateWithdrawal(DatacenterMigration migration, KeyspaceMigration keyspace) {
-        if (keyspace.isSystem() || migration.measureFullestNode() <= LARGE_NODE_BYTES) {
-            return schemaChange;
-        }
-        long keyspaces =
-                migration.keyspaces().stream().filter(each -> !each.isSystem()).count();
-        return max(
-                schemaChange, Duration.ofMinutes(estimateComparison(migration).toMinutes() / keyspaces));
+    /** Estimates the passes of all the plan's datacenters, which run side by side. */
+    public Duration estimateJointPass(DatacenterMigration migration) {
+        return migration.allMigrationsOfPlan().stream()
+                .filter(DatacenterMigration::replacesSource)
+                .map(this::estimatePass)
+                .reduce(estimatePass(migration), WorkRates::max);
     }
 
-    /** Like {@link #estimateWithdrawal(DatacenterMigration, KeyspaceMigration)}, for a keyspace of known size. */
-    public Duration estimateWithdrawal(long bytesPerNode) {
-        return bytesPerNode <= LARGE_NODE_BYTES ? schemaChange : estimateComparison(bytesPerNode);
+    /** Estimates the check of a copy, given the bytes that its chosen shares cover. Convoy reads those itself. */
+    public Duration estimateSample(long sampledBytes) {
+        return roundLongDuration(max(MIN_COMPARISON_DURATION, computeTransferTime(sampledBytes, validationRate)));
+    }
+
+    /** Like {@link #estimateSample(long)}, as if the keyspaces had equal sizes, which keeps the plan the same from day to day. */
+    public Duration estimateSample(DatacenterMigration migration, Map<String, Integer> percentByKeyspace) {
+        double percent = migration.comparedKeyspaces().stream()
+                .filter(keyspace -> !Keyspace.isSystem(keyspace))
+                .mapToInt(keyspace -> percentByKeyspace.getOrDefault(keyspace, 0))
+                .average()
+                .orElse(0);
+        return estimateSample((long) (bytesOfSource(migration)
+                * percent
+                / 100
+                / Math.max(1, new TargetSettings(migration).replicationFactor())));
     }
 
     /**
@@ -178,29 +172,6 @@ public record WorkRates(
         return roundLongDuration(max(
                 MIN_REBUILD_DURATION,
                 computeTransferTime(racks * bytesPerSourceNode(migration), new ByteSize(4 * validationRate.bytes()))));
-    }
-
-    /** Returns a sentence that explains the result of {@link #estimateComparison}. */
-    public String explainComparisonEstimate(DatacenterMigration migration) {
-        long bytes = bytesPerReader(migration);
-        return bytes == 0
-                ? "How long it takes depends on the data, whose size is not known yet."
-                : "Expected time: " + (canCompareTrees(migration) ? "each node" : "Convoy") + " reads "
-                        + new ByteSize(bytes) + " at " + validationRate
-                        + " a second, and half as long again for waiting for other nodes.";
-    }
-
-    /** Returns how much each node reads for Merkle trees or, without them, how much Convoy reads from each datacenter. */
-    private static long bytesPerReader(DatacenterMigration migration) {
-        return canCompareTrees(migration)
-                ? bytesPerSourceNode(migration)
-                : divideRoundingUp(
-                        bytesOfSource(migration), Math.max(1, new TargetSettings(migration).replicationFactor()));
-    }
-
-    private static boolean canCompareTrees(DatacenterMigration migration) {
-        return CassandraVersion.parse(new TargetSettings(migration).sourceVersion())
-                .has(NodeFeature.PREVIEW_REPAIR);
     }
 
     private static long bytesPerSourceNode(DatacenterMigration migration) {
@@ -247,7 +218,7 @@ public record WorkRates(
                 .multipliedBy(migration.keyspaces().size())
                 .plus(estimateSmallRepair())
                 .plus(estimateRebuild(migration))
-                .plus(estimateComparison(migration));
+                .plus(estimatePass(migration));
     }
 
     private static Duration computeTransferTime(long bytes, ByteSize bytesPerSecond) {

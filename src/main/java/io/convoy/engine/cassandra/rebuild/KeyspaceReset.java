@@ -46,11 +46,11 @@ final class KeyspaceReset {
         this.cleanups = cleanups;
     }
 
-    /** Removes the new datacenter from the keyspace's replication, and deletes the keyspace's data on its nodes. */
-    Optional<String> withdrawAndClear(String keyspace, DeletionProof proof) {
+    /** Removes the new datacenter from the keyspace's replication, and deletes these tables, or all if none is named, on its nodes. */
+    Optional<String> withdrawAndClear(String keyspace, List<String> tables, DeletionProof proof) {
         Optional<String> wait = askNewNodes(this::findRunningRebuild)
                 .or(() -> changeReplication(keyspace, current -> current.withoutDatacenter(step.datacenter()), proof))
-                .or(() -> askNewNodes(address -> clearNode(address, keyspace, proof)));
+                .or(() -> askNewNodes(address -> clearNode(address, keyspace, tables, proof)));
         if (wait.isEmpty()) {
             cleanups.clear();
         }
@@ -91,15 +91,18 @@ final class KeyspaceReset {
                 .map(stream -> address + " first finishes its current streams");
     }
 
-    private Optional<String> clearNode(String address, String keyspace, DeletionProof proof) {
-        Future<Optional<String>> cleanup = cleanups.computeIfAbsent(
-                address,
-                ignored -> clusterConnections.storageService(address).startCleanup(keyspace, step.datacenter(), proof));
+    private Optional<String> clearNode(String address, String keyspace, List<String> tables, DeletionProof proof) {
+        Future<Optional<String>> cleanup = cleanups.computeIfAbsent(address, ignored -> clusterConnections
+                .storageService(address)
+                .startCleanup(keyspace, tables, step.datacenter(), proof));
         if (!cleanup.isDone()) {
             return Optional.of(address + " is deleting its copy");
         }
         Optional<String> problem = readFailure(cleanup)
-                .or(() -> countFiles(address, keyspace) == 0 ? Optional.empty() : Optional.of("data files are left"));
+                .or(() -> (tables.isEmpty() ? List.of("*") : tables)
+                                .stream().allMatch(table -> countFiles(address, keyspace, table) == 0)
+                        ? Optional.empty()
+                        : Optional.of("data files are left"));
         problem.ifPresent(ignored -> cleanups.remove(address));
         return problem.map(reason -> address + " repeats its cleanup: " + reason);
     }
@@ -115,10 +118,10 @@ final class KeyspaceReset {
         }
     }
 
-    private long countFiles(String address, String keyspace) {
+    private long countFiles(String address, String keyspace, String table) {
         return NodeMetrics.readSum(
                 clusterConnections.jmxNode(address),
-                "type=Table,keyspace=" + keyspace + ",scope=*,name=LiveSSTableCount",
+                "type=Table,keyspace=" + keyspace + ",scope=" + table + ",name=LiveSSTableCount",
                 "Value");
     }
 

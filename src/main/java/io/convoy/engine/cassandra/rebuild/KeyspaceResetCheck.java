@@ -3,9 +3,8 @@ package io.convoy.engine.cassandra.rebuild;
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
-import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
@@ -53,15 +52,14 @@ record KeyspaceResetCheck(GateHistory gates, RebuildDatacenter step, StepContext
         return DeletionProof.issue(new Deletable.Replicas(keyspace, step.datacenter())::equals, reset);
     }
 
-    /** Updates the {@link UnprovenRanges} before replicas are withdrawn, and returns the sources that do not answer. */
+    /** Updates the {@link LossLog} before replicas are withdrawn, and returns the sources that do not answer. */
     List<String> observeSources(Replication replication, ClusterConnections nodes, Executor executor) {
-        if (replication.replicasIn(step.datacenter()) == 0
-                || UnprovenRanges.find(context.notes()).isEmpty()) {
+        if (replication.replicasIn(step.datacenter()) == 0) {
             return List.of();
         }
         Ring ring = Ring.readConfirmed(nodes, nodes.connectToAnyNode());
         HintLossSnapshot reading = NodeHintCounts.takeSnapshot(nodes, ring.addresses(), context.now(), executor);
-        UnprovenRanges.observe(context.notes(), reading, ring);
+        LossLog.observe(context.notes(), reading, ring);
         return ring.peersIn(step.source()).stream()
                 .filter(node -> !reading.hasNode(node.hostId()))
                 .map(Peer::address)
@@ -70,10 +68,10 @@ record KeyspaceResetCheck(GateHistory gates, RebuildDatacenter step, StepContext
 
     /** Returns whether the new replicas may have writes that the old ones have lost, with their power or their disks. */
     boolean mayHoldLastCopies(Replication replication) {
-        WriteFlow back = new WriteFlow(step.datacenter(), step.source());
+
         return replication.replicasIn(step.datacenter()) > 0
-                && UnprovenRanges.find(context.notes())
-                        .filter(unproven -> unproven.hasQuorumOutage(back, replication.replicasIn(step.source())))
+                && LossLog.find(context.notes())
+                        .filter(log -> log.hasQuorumFailed(step.source(), replication.replicasIn(step.source())))
                         .isPresent();
     }
 }

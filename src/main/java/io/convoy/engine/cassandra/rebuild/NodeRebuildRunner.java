@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -36,6 +37,10 @@ final class NodeRebuildRunner {
 
     private final String sourceDatacenter;
     private final RebuildCallTracker callTracker;
+
+    /** Receives each call before it starts, with the calls that have succeeded during this poll. */
+    private final BiConsumer<RebuildCall, List<RebuildCall>> beforeCall;
+
     private final List<RebuildCall> completedCalls = new ArrayList<>();
     private Optional<OpenRebuildCall> currentCall = Optional.empty();
 
@@ -59,11 +64,16 @@ final class NodeRebuildRunner {
     }
 
     NodeRebuildRunner(
-            StorageService jmx, NodeCapabilities node, String sourceDatacenter, RebuildCallTracker callTracker) {
+            StorageService jmx,
+            NodeCapabilities node,
+            String sourceDatacenter,
+            RebuildCallTracker callTracker,
+            BiConsumer<RebuildCall, List<RebuildCall>> beforeCall) {
         this.jmx = jmx;
         this.node = node;
         this.sourceDatacenter = sourceDatacenter;
         this.callTracker = callTracker;
+        this.beforeCall = beforeCall;
     }
 
     /**
@@ -188,6 +198,7 @@ final class NodeRebuildRunner {
     }
 
     private OpenRebuildCall startCall(RebuildCall call, Instant now) {
+        beforeCall.accept(call, completedCalls);
         node.deleteAvailableRanges(call.keyspace());
         Set<TokenRange> remainingRanges = node.readAvailableRanges(call.keyspace());
         if (!remainingRanges.isEmpty()) {

@@ -142,7 +142,7 @@ final class PlatformRebuildCheck implements StepPrecondition, GapCheck {
                                         "table",
                                         table,
                                         "Do not repair it. Save the rows that you need, then truncate or drop the table, at least a minute after the first truncation; the run continues by itself."
-                                                + " If it is waived instead, it keeps any rows that came back, and is not compared."))
+                                                + " If it is waived instead, it keeps any rows that came back, and gets no pass."))
                         .toList(),
                 RECHECK_INTERVAL);
         if (objection.isPresent()) {

@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.rebuild;
 
-import io.convoy.engine.cassandra.baseline.SkippedSources;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeResponses;
@@ -36,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -195,8 +195,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         new RebuildRingTracker(context.notes(), context.step()).followRing(snapshot, memory);
         RebuildState state =
                 new RebuildState(snapshot.keyspaces(), memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
-        SkippedSources.record(
-                context.notes(), step.datacenter(), snapshot.nodes().sources(), snapshot.liveNodes());
+
         RebuildPlan plan = planRemainingWork(snapshot, state);
         Duration callTime = context.streams().requestStart().orElse(Duration.ZERO);
         Set<String> activeNodes = plan.isComplete() && state.openCallsByNode().isEmpty()
@@ -209,7 +208,15 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                         now);
         NodeResponses<NodeRebuildRunner.NodeRebuildReport> reports = NodeResponses.queryAll(
                 activeNodes,
-                createNodeTask(step, clusterConnections, cache, state, createSchedule(plan, state), callTime, now),
+                createNodeTask(
+                        step,
+                        clusterConnections,
+                        cache,
+                        state,
+                        createSchedule(plan, state),
+                        createPaxosLimiter(context, state, activeNodes),
+                        callTime,
+                        now),
                 connections.executor());
         reports.results().forEach((target, report) -> state.applyReport(target, report, now));
         cache.callSizer()
@@ -268,12 +275,30 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                 plan, state.ledger(), state.openCalls(), settings.callSize().bytes());
     }
 
+    /**
+     * A keyspace needs one Paxos repair between the change of its replication and its first stream to a node. A streamed
+     * range proves that repair, and the ledger forgets the range if the node is replaced or the keyspace is reset.
+     */
+    private BiConsumer<RebuildCall, List<RebuildCall>> createPaxosLimiter(
+            StepContext context, RebuildState state, Set<String> targets) {
+        Map<String, Set<String>> repairedByNode =
+                targets.stream().collect(Collectors.toMap(Function.identity(), state.ledger()::listStartedKeyspaces));
+        return (call, justCompleted) -> {
+            boolean isRepaired =
+                    repairedByNode.getOrDefault(call.target(), Set.of()).contains(call.keyspace())
+                            || justCompleted.stream().map(RebuildCall::keyspace).anyMatch(call.keyspace()::equals);
+            streamThrottle.limitPaxosRepair(
+                    context.cluster(), context.run(), call.target(), isRepaired ? Set.of() : Set.of(call.keyspace()));
+        };
+    }
+
     private Function<String, NodeRebuildRunner.NodeRebuildReport> createNodeTask(
             RebuildDatacenter step,
             ClusterConnections clusterConnections,
             RebuildClusterCache cache,
             RebuildState state,
             CallSchedule schedule,
+            BiConsumer<RebuildCall, List<RebuildCall>> beforeCall,
             Duration callTime,
             Instant now) {
         RebuildCallTracker callTracker = cache.callTracker();
@@ -281,7 +306,8 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                         clusterConnections.storageService(target),
                         clusterConnections.capabilities(target),
                         step.source(),
-                        callTracker)
+                        callTracker,
+                        beforeCall)
                 .advance(
                         Optional.ofNullable(state.openCallsByNode().get(target)),
                         () -> state.canStartCall(target, now)

@@ -1,7 +1,7 @@
 package io.convoy.engine.cassandra.rebuild;
 
 import io.convoy.common.base.StepId;
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.streams.StoredRing;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -53,20 +53,19 @@ final class RebuildRingTracker {
             notes.put(ringKey, ring);
             notes.put(digestKey, digest);
         }
-        UnprovenRanges.find(notes).ifPresent(unproven -> forgetReplacedNodes(unproven, snapshot, memory));
+        LossLog.find(notes).ifPresent(log -> forgetReplacedNodes(log, snapshot, memory));
     }
 
     /** A replacement at the same address keeps its host id, so the ring does not show it. */
-    private void forgetReplacedNodes(
-            UnprovenRanges unproven, RebuildSnapshot snapshot, StepMemory<RebuildMemory> memory) {
+    private void forgetReplacedNodes(LossLog log, RebuildSnapshot snapshot, StepMemory<RebuildMemory> memory) {
         Map<String, String> kept = new TreeMap<>(snapshot.hostIds());
         if (kept.values()
-                .removeAll(unproven.listLostStoragesAfter(
+                .removeAll(log.listLostStoragesAfter(
                         notes.find(replacementKey).map(LastReplacement::at).orElse(Instant.EPOCH)))) {
             memory.get()
                     .map(stored -> new RebuildState(snapshot.keyspaces(), stored, kept).toMemory())
                     .ifPresent(memory::set);
-            notes.put(replacementKey, new LastReplacement(unproven.observedAt()));
+            notes.put(replacementKey, new LastReplacement(log.at()));
         }
     }
 }

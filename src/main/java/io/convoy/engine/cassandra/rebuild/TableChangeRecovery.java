@@ -150,7 +150,7 @@ final class TableChangeRecovery {
                         table -> StepObjection.waivable(
                                 "table",
                                 table,
-                                "Stop the job that truncates it or creates it again. If it is waived, the new nodes may keep its truncated rows, and it is not compared."))
+                                "Stop the job that truncates it or creates it again. If it is waived, the new nodes may keep its truncated rows, and it gets no pass."))
                 .toList();
         return StepObjections.raise(
                         CassandraCode.COPY_RESTARTED,
@@ -196,7 +196,7 @@ final class TableChangeRecovery {
                                                 "table",
                                                 table,
                                                 "The copy has ended. Save the rows that you need, then truncate or drop the table as a superuser; the run continues by itself."
-                                                        + " If it is waived instead, it keeps any rows that came back, and is not compared."))
+                                                        + " If it is waived instead, it keeps any rows that came back, and gets no pass."))
                                 .toList(),
                         CHECK_INTERVAL)
                 .orElse(outcome);
@@ -275,7 +275,7 @@ final class TableChangeRecovery {
                         keyspace,
                         replication.get(),
                         resetCheck.observeSources(replication.get(), clusterConnections, connections.executor()),
-                        proof -> action.withdrawAndClear(keyspace, proof));
+                        proof -> action.withdrawAndClear(keyspace, List.of(), proof));
         if (wait.isEmpty() && reset.isCleared()) {
             withdrawnReplicas.release(context.cluster().name(), keyspace);
         }

@@ -1,13 +1,11 @@
 package io.convoy.engine.cassandra.repair;
 
-import io.convoy.common.base.RunId;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.reaper.ReaperRepair;
 import io.convoy.engine.cassandra.verify.FullRepair;
 import io.convoy.engine.cassandra.verify.FullRepairProgress;
-import io.convoy.engine.cassandra.verify.OldInconsistencies;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
@@ -18,17 +16,13 @@ import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.ItemContext;
 import io.convoy.migration.aftercare.ItemDefinition;
 import io.convoy.migration.aftercare.MovedCluster;
-import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.execution.steps.AftercareStreams;
-import io.convoy.migration.execution.store.NoteStore;
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /**
  * The aftercare item that repairs all keyspaces of a moved Cassandra cluster. If the inventory names a Reaper, Reaper
@@ -41,23 +35,12 @@ class RepairCheck implements AftercareCheck {
     private final CassandraConnections connections;
     private final AftercareSettings settings;
     private final AftercareStreams streams;
-    private final Function<RunId, RunNotes> notes;
 
     /** Keeps each Reaper's login between polls. */
     private final Map<Access.Reaper, ReaperRepair> reapers = new ConcurrentHashMap<>();
 
-    @Inject
-    RepairCheck(
-            CassandraConnections connections, AftercareSettings settings, AftercareStreams streams, NoteStore notes) {
-        this(connections, settings, streams, notes::open);
-    }
+    RepairCheck(CassandraConnections connections, AftercareSettings settings, AftercareStreams streams) {
 
-    RepairCheck(
-            CassandraConnections connections,
-            AftercareSettings settings,
-            AftercareStreams streams,
-            Function<RunId, RunNotes> notes) {
-        this.notes = notes;
         this.streams = streams;
         this.connections = connections;
         this.settings = settings;
@@ -76,11 +59,6 @@ class RepairCheck implements AftercareCheck {
                         "Full repair",
                         "Start the repair. It runs in the program's windows, and rests when clients are slow."
                                 + RepairScope.describeChoice(cluster)
-                                        .map(text -> " " + text + ".")
-                                        .orElse("")
-                                + OldInconsistencies.load(
-                                                notes.apply(cluster.run().id()))
-                                        .describe()
                                         .map(text -> " " + text + ".")
                                         .orElse(""),
                         settings.repairDueAfter(),

@@ -67,40 +67,6 @@ public final class SchemaReader {
                 .brief();
     }
 
-    /** Reads the names of the keyspace's counter tables. */
-    public static List<String> readCounterTables(CqlNode node, String keyspace) {
-        String query = "SELECT keyspace_name, table_name, flags FROM system_schema.tables";
-        List<Row> tables = node.queryRows(query + " WHERE keyspace_name = ?", keyspace);
-        // The full list tells a keyspace without tables from an empty answer.
-        return (tables.isEmpty() ? node.queryRequiredRows(query) : tables)
-                .stream()
-                        .filter(row -> keyspace.equals(row.getString("keyspace_name")))
-                        .filter(row -> Objects.requireNonNull(row.getSet("flags", String.class))
-                                .contains("counter"))
-                        .map(row -> requireText(row, "table_name"))
-                        .toList();
-    }
-
-    /**
-     * Returns whether a replica can miss a write to the keyspace without any hint or metric showing it. Counter
-     * updates, for example, are never hinted.
-     */
-    public static boolean canMissWritesWithoutHints(CqlNode node, Keyspace keyspace) {
-        return keyspace.hasShortLivedHints()
-                || hasViews(node, keyspace)
-                || !readCounterTables(node, keyspace.name()).isEmpty();
-    }
-
-    /**
-     * Returns whether the keyspace has materialized views, whose updates hints do not cover. It asks a second source,
-     * because an empty list of them is normal.
-     */
-    public static boolean hasViews(CqlNode node, Keyspace keyspace) {
-        return !keyspace.viewNames().isEmpty()
-                || !node.queryRows("SELECT view_name FROM system.built_views WHERE keyspace_name = ?", keyspace.name())
-                        .isEmpty();
-    }
-
     /** Reads the replication of each keyspace, by name. */
     public static Map<String, Replication> readReplications(CqlNode node) {
         Map<String, Replication> replications = new HashMap<>(readAllReplications(node));

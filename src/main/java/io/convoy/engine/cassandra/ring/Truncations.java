@@ -46,27 +46,16 @@ public final class Truncations {
                 .connectToAnyNode()
                 .queryRequiredRows("SELECT keyspace_name, table_name, id FROM system_schema.tables")
                 .stream()
-                .filter(row -> keyspace.equals(row.getString(0)))
+                .filter(row -> keyspace.equals(row.getString("keyspace_name")))
                 .filter(row -> records.results().values().stream()
                         .anyMatch(millis ->
-                                millis.getOrDefault(String.valueOf(row.getUuid(2)), 0L) > time.toEpochMilli()))
-                .map(row -> row.getString(1))
+                                millis.getOrDefault(String.valueOf(row.getUuid("id")), 0L) > time.toEpochMilli()))
+                .map(row -> row.getString("table_name"))
                 .collect(Collectors.toSet());
     }
 
     private static Map<String, Long> read(CqlNode node) {
         return decode(
                 node.queryRequiredRows("SELECT truncated_at FROM system.local").get(0));
-    }
-
-    public static boolean hasRecordAfter(CqlNode node, String keyspace, String table, Instant time) {
-        Map<String, Long> millis = read(node);
-        return node
-                .queryRows(
-                        "SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
-                        keyspace,
-                        table)
-                .stream()
-                .anyMatch(row -> millis.getOrDefault(String.valueOf(row.getUuid("id")), 0L) > time.toEpochMilli());
     }
 }

@@ -18,8 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Iterates over the rows of several queries in sequence. It prefetches the next page while the current one is read, and
- * sizes pages to about one megabyte.
+ * Iterates over the rows of several queries in sequence. It sizes pages to about one megabyte, and requests later ones only when they are needed, because a poll may end first.
  */
 final class PagedRows implements Iterator<RowValues> {
 
@@ -54,8 +53,8 @@ final class PagedRows implements Iterator<RowValues> {
 
     @Override
     public boolean hasNext() {
-        while (!page.hasNext() && pendingPage.isPresent()) {
-            switchToPage(awaitResult(pendingPage.get()));
+        while (!page.hasNext() && !queries.isEmpty()) {
+            switchToPage(awaitResult(pendingPage.or(this::requestNextPage).orElseThrow()));
         }
         return page.hasNext();
     }
@@ -79,7 +78,7 @@ final class PagedRows implements Iterator<RowValues> {
         if (resultSet.hasMorePages()) {
             queries.push(query.setPagingState(resultSet.getExecutionInfo().getPagingState()));
         }
-        pendingPage = requestNextPage();
+        pendingPage = Optional.empty();
         page = resultSet.currentPage().iterator();
     }
 

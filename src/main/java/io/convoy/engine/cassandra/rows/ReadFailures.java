@@ -12,11 +12,6 @@ final class ReadFailures {
 
     private ReadFailures() {}
 
-    static boolean isTombstoneLimit(UnreachableException failure) {
-        return failure.getCause() instanceof ReadFailureException read
-                && read.getReasonMap().containsValue(TOO_MANY_TOMBSTONES);
-    }
-
     static String describe(UnreachableException failure) {
         if (!(failure.getCause() instanceof ReadFailureException read)) {
             return String.valueOf(failure.getMessage());

@@ -4,7 +4,6 @@ import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,13 +26,17 @@ public final class RowComparison {
 
     private final TableRowLayout layout;
 
-    RowComparison(TableRowLayout layout) {
+    /** The number of rows after which the scan of a subrange ends. */
+    private final long maxRows;
+
+    RowComparison(TableRowLayout layout, long maxRows) {
         this.layout = layout;
+        this.maxRows = maxRows;
     }
 
     /** Creates the comparison of a table, or returns empty if the table has been dropped. */
-    public static Optional<RowComparison> of(CqlNode node, String keyspace, String table) {
-        return TableRowLayout.read(node, keyspace, table).map(RowComparison::new);
+    public static Optional<RowComparison> of(CqlNode node, String keyspace, String table, long maxRows) {
+        return TableRowLayout.read(node, keyspace, table).map(layout -> new RowComparison(layout, maxRows));
     }
 
     /**
@@ -53,24 +56,6 @@ public final class RowComparison {
         return advance(previous, subrange, sources, now, deadlineNanos);
     }
 
-    /**
-     * Reads the first rows of a subrange from each of its replicas alone, which causes no read repair.
-     *
-     * @param writtenBefore later writes may still be in flight, and are left out
-     */
-    public ReplicaSample sampleReplicas(TokenSubrange subrange, List<CqlNode> replicas, Instant writtenBefore) {
-        return ReplicaSample.count(
-                layout,
-                replicas.stream()
-                        .map(replica -> new RowReader(replica.session(), layout).readFromOneReplica(subrange))
-                        .toList(),
-                writtenBefore);
-    }
-
-    public boolean hasCounters() {
-        return layout.regularColumns().stream().anyMatch(DataColumn::isCounter);
-    }
-
     /** The readers of the two datacenters. */
     record RowSources(RowSource left, RowSource right) {}
 
@@ -79,9 +64,7 @@ public final class RowComparison {
         SubrangeProgress progress = previous;
         try {
             progress = previous.withSuspects(recheckSuspects(previous.suspects(), sources, now));
-            if (progress.hasHitTombstoneLimit()) {
-                return progress;
-            }
+
             return progress.ended() || progress.isFull()
                     ? progress.withoutFailures()
                     : scanRows(progress, subrange, sources, now, deadlineNanos);
@@ -153,7 +136,7 @@ public final class RowComparison {
                     sources.left().readRows(subrange, start),
                     sources.right().readRows(subrange, start),
                     start.last().map(RowKey::partition));
-            while (merge.hasNext()) {
+            while (scan.rows < maxRows && merge.hasNext()) {
                 if (scan.isFull() || (scan.hasAdvanced() && System.nanoTime() - deadlineNanos >= 0)) {
                     return scan.toPartialProgress();
                 }
@@ -161,10 +144,7 @@ public final class RowComparison {
             }
             return scan.toFinalProgress();
         } catch (UnreachableException e) {
-            // A page that had grown is first tried again in a smaller size.
-            return ReadFailures.isTombstoneLimit(e) && !scan.hasAdvanced()
-                    ? scan.toPartialProgress().withTombstoneLimit()
-                    : scan.toPartialProgress().withFailure(ReadFailures.describe(e));
+            return scan.toPartialProgress().withFailure(ReadFailures.describe(e));
         }
     }
 

@@ -52,15 +52,6 @@ final class RowReader implements RowSource {
                 session, queries, Math.max(1, FIRST_PAGE_ROWS >> progress.failures()), progress.failures() == 0);
     }
 
-    /** Reads at LOCAL_ONE. A coordinator that is a replica answers itself, unless the dynamic snitch finds it slow. */
-    Iterator<RowValues> readFromOneReplica(TokenSubrange subrange) {
-        BoundStatement query = prepareStatement(statements.selectTokenRange() + " LIMIT " + ReplicaSample.MAX_ROWS)
-                .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_ONE)
-                .setLong(0, subrange.after())
-                .setLong(1, subrange.until());
-        return new PagedRows(session, List.of(query), FIRST_PAGE_ROWS, false);
-    }
-
     /**
      * Returns the queries for the rows that follow this row but have the same token: the rest of its partition, and
      * later partitions with that token.

@@ -25,9 +25,7 @@ import java.util.Optional;
  * @param since the time of the first read
  * @param lastConfirmedAt the time at which the mismatch was last counted
  * @param confirmations the number of counted reads that showed the same mismatch
- * @param reconciled whether its partition was repaired since this mismatch appeared
- * @param secondRepairLeft whether its partition has had one successful repair across both datacenters
- * @param versions the direction of the mismatch; earlier releases did not store it
+ * @param versions the direction of the mismatch
  */
 record SuspectRow(
         long token,
@@ -36,8 +34,7 @@ record SuspectRow(
         Instant since,
         @JsonProperty("counted") Instant lastConfirmedAt,
         @JsonProperty("looks") int confirmations,
-        Optional<Boolean> reconciled,
-        Optional<Boolean> secondRepairLeft,
+
         Optional<ValueVersions> versions) {
 
     /**
@@ -50,30 +47,13 @@ record SuspectRow(
     private static final Duration CONSTANT_CHANGE_THRESHOLD = Duration.ofMinutes(1);
 
     SuspectRow(long token, String mismatch, long newest, Instant since, Instant lastConfirmedAt, int confirmations) {
-        this(
-                token,
-                mismatch,
-                newest,
-                since,
-                lastConfirmedAt,
-                confirmations,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        this(token, mismatch, newest, since, lastConfirmedAt, confirmations, Optional.empty());
     }
 
     static SuspectRow of(long token, RowDifference difference, Instant now) {
         RowDifference.ColumnMismatch oldest = difference.oldestMismatch();
         return new SuspectRow(
-                token,
-                oldest.signature(),
-                difference.newestWriteTime(),
-                now,
-                now,
-                1,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(oldest.versions()));
+                token, oldest.signature(), difference.newestWriteTime(), now, now, 1, Optional.of(oldest.versions()));
     }
 
     /**
@@ -91,22 +71,11 @@ record SuspectRow(
     private SuspectRow withDifference(RowDifference difference, Instant now) {
         if (!difference.hasMismatch(mismatch)) {
             RowDifference.ColumnMismatch oldest = difference.oldestMismatch();
-            return new SuspectRow(
-                    token,
-                    oldest.signature(),
-                    newest,
-                    // A mismatch that the repair has changed says nothing about the row's writers.
-                    wasReconciled() ? now : since,
-                    now,
-                    1,
-                    Optional.empty(),
-                    secondRepairLeft,
-                    Optional.of(oldest.versions()));
+            return new SuspectRow(token, oldest.signature(), newest, since, now, 1, Optional.of(oldest.versions()));
         }
         return Duration.between(lastConfirmedAt, now).compareTo(CONFIRMATION_INTERVAL) < 0
                 ? this
-                : new SuspectRow(
-                        token, mismatch, newest, since, now, confirmations + 1, reconciled, secondRepairLeft, versions);
+                : new SuspectRow(token, mismatch, newest, since, now, confirmations + 1, versions);
     }
 
     /** Returns the name of the differing column, or "the row itself", for messages. */
@@ -125,27 +94,5 @@ record SuspectRow(
      */
     boolean isConstantlyChanging() {
         return confirmations == 1 && Duration.between(since, lastConfirmedAt).compareTo(CONSTANT_CHANGE_THRESHOLD) >= 0;
-    }
-
-    /** Returns the row after the repair of its partition. One more read decides whether it still differs. */
-    SuspectRow afterReconciliation(boolean wasRepairedAcross) {
-        return new SuspectRow(
-                token,
-                mismatch,
-                newest,
-                since,
-                since,
-                REQUIRED_CONFIRMATIONS - 1,
-                Optional.of(true),
-                Optional.of(wasRepairedAcross && !hasSecondRepairLeft()),
-                versions);
-    }
-
-    boolean hasSecondRepairLeft() {
-        return secondRepairLeft.orElse(false);
-    }
-
-    boolean wasReconciled() {
-        return reconciled.orElse(false);
     }
 }

@@ -64,23 +64,9 @@ public record TokenSubrange(long after, long until) {
         return parts;
     }
 
-    /** Returns whether the subrange has one token, and so, unless tokens collide, at most one partition. */
-    public boolean hasOneToken() {
-        return until - after == 1;
-    }
-
-    public String describe() {
-        return hasOneToken() ? "token " + until : "tokens (" + after + ", " + until + "]";
-    }
-
-    /** Returns the number of tokens. It cannot overflow in a subrange that {@link #of} has created. */
-    public long countTokens() {
-        return until - after;
-    }
-
-    /** Splits the subrange into at most this many pieces of about equal width. */
-    List<TokenSubrange> split(int pieces) {
-        return splitToWidth(Long.divideUnsigned(until - after - 1, pieces) + 1);
+    /** Returns the first part of a subrange that {@link #of} has created. */
+    public TokenSubrange takePercent(int percent) {
+        return new TokenSubrange(after, until - (until - after) / 100 * (100 - percent));
     }
 
     /** Returns the fraction of this subrange that lies before the token. */

@@ -41,8 +41,8 @@ record ValueVersions(Relation relation, Optional<Long> leftCount, Optional<Long>
         return order > 0 ? Relation.LEFT_NEWER : Relation.RIGHT_NEWER;
     }
 
-    boolean isLeftAhead() {
-        return relation == Relation.ONLY_LEFT || relation == Relation.LEFT_NEWER;
+    boolean isOnlyRight() {
+        return relation == Relation.ONLY_RIGHT;
     }
 
     String describe(String left, String right) {

@@ -8,7 +8,9 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Records the token ranges that each new node has streamed from each source node, as observed by Convoy. Stored entries
@@ -115,6 +117,16 @@ public final class StreamedRanges {
                 .filter(assignment -> assignment.ring().fingerprint().equals(ringFingerprint))
                 .ifPresent(ignored -> RangeSetCodec.decode(ranges).stream()
                         .forEach(rangeIndex -> readsOfTarget(target, keyspace).addRead(rangeIndex, source)));
+    }
+
+    /** Returns the keyspaces of which the new node has streamed at least one range. */
+    public Set<String> listStartedKeyspaces(String target) {
+        return assignmentByKeyspace.keySet().stream()
+                .filter(keyspace -> {
+                    RangeReadSet reads = readsByTarget(keyspace).get(target);
+                    return reads != null && !reads.isEmpty();
+                })
+                .collect(Collectors.toSet());
     }
 
     Map<String, DefaultSourceAssignment> assignments() {

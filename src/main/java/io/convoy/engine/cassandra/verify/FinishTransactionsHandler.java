@@ -173,7 +173,7 @@ public final class FinishTransactionsHandler
                         || keyspace.replication().replicasIn(datacenter) > 0)
                 .toList();
         Set<String> nodes = snapshot.addressesIn(datacenters);
-        return new LedgerPlanner(snapshot, keyspace, nodes, nodes, PartSelection.ALL, Optional.empty())
+        return new LedgerPlanner(snapshot, keyspace, nodes, nodes, Optional.empty())
                 .plan(
                         snapshot.readAgreedRanges(keyspace, snapshot.selectLiveNode(nodes))
                                 .ranges(),

@@ -171,7 +171,7 @@ public final class FullRepair {
     private Batch planBatch(Keyspace keyspace, FullRepairProgress progress) {
         RingBatch batch = new RingBatch(progress.batchesDone(), progress.batches());
         Set<String> nodes = listAddresses();
-        RepairLedger ledger = new LedgerPlanner(snapshot, keyspace, nodes, nodes, PartSelection.ALL, Optional.of(batch))
+        RepairLedger ledger = new LedgerPlanner(snapshot, keyspace, nodes, nodes, Optional.of(batch))
                 .plan(
                         listReplicatedRanges(keyspace),
                         () -> RepairClusterSnapshot.estimateRepairSize(

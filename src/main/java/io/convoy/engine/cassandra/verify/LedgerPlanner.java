@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A new address changes nothing, because commands are planned from the nodes' positions in {@link
  *       CommandCoverage#hosts}.
- *   <li>A replaced node's commands are repeated, unless the unproven ranges call for that later.
+ *   <li>A replaced node's commands are repeated.
  *   <li>If tokens were added, a finished keyspace repeats the commands of new nodes, and an unfinished one starts again.
  * </ul>
  *
@@ -40,42 +40,12 @@ record LedgerPlanner(
         Keyspace keyspace,
         Set<String> nodes,
         Set<String> coordinators,
-        PartSelection selection,
-        Optional<RingBatch> batch,
-        boolean repeatsReplacedNodes) {
+
+        Optional<RingBatch> batch) {
 
     /** Each poll needs the digest of every node for every keyspace. */
     private static final Cache<String, String> HOST_DIGESTS =
             Caffeine.newBuilder().executor(Runnable::run).maximumSize(5_000).build();
-
-    LedgerPlanner(
-            RepairClusterSnapshot snapshot,
-            Keyspace keyspace,
-            Set<String> nodes,
-            Set<String> coordinators,
-            PartSelection selection,
-            Optional<RingBatch> batch) {
-        this(snapshot, keyspace, nodes, coordinators, selection, batch, true);
-    }
-
-    /** Plans for a comparison, which is followed by another for each node that was replaced meanwhile. */
-    static LedgerPlanner forComparison(
-            RepairClusterSnapshot snapshot,
-            Keyspace keyspace,
-            Set<String> nodes,
-            Set<String> coordinators,
-            PartSelection selection) {
-        return new LedgerPlanner(snapshot, keyspace, nodes, coordinators, selection, Optional.empty(), false);
-    }
-
-    /** Returns whether the progress is complete for the present ring. This reads nothing from the cluster. */
-    boolean isComplete(KeyspaceRepairProgress progress) {
-        return progress.isComplete()
-                && progress.coverage()
-                        .filter(coverage ->
-                                isCurrent(coverage) && coverage.work().equals(describeWork()))
-                        .isPresent();
-    }
 
     RepairLedger plan(List<OwnedRange> ranges, Supplier<RepairSize> size, Optional<KeyspaceRepairProgress> stored) {
         Supplier<String> fingerprint = () -> qualify(snapshot.ring().describeWithAddresses() + keyspace.replication());
@@ -114,7 +84,6 @@ record LedgerPlanner(
             IntStream.range(0, commands.size()).forEach(ledger::markCompleted);
         }
         IntStream.range(0, hosts.size())
-                .filter(position -> repeatsReplacedNodes || !hasSameRanges)
                 .filter(position -> !previous.hosts().contains(current.hosts().get(position)))
                 .forEach(position -> ledger.reopenCommandsOf(hosts.get(position).address()));
         ledger.setCoverage(current);
@@ -140,9 +109,7 @@ record LedgerPlanner(
 
     private List<RepairCommand> planCommands(
             String fingerprint, RepairSize size, List<Peer> hosts, List<OwnedRange> ranges) {
-        if (selection.nodes().filter(Set::isEmpty).isPresent()) {
-            return List.of();
-        }
+
         List<String> addresses = hosts.stream().map(Peer::address).toList();
         String inputs = fingerprint + snapshot.ring().fingerprint() + addresses;
         RepairCommandCache cache = snapshot.commandCache();
@@ -150,9 +117,7 @@ record LedgerPlanner(
             List<CoordinatorRanges> assignment = cache.getOrAssign(
                     new RepairCommandCache.AssignmentKey(addresses, coordinators, batch, ranges),
                     () -> assignCoordinators(hosts, ranges));
-            return selection
-                    .withAddressesOf(hosts)
-                    .selectCommands(RepairCommandPlanner.planCommands(keyspace.name(), assignment, size), fingerprint);
+            return RepairCommandPlanner.planCommands(keyspace.name(), assignment, size);
         });
     }
 
@@ -210,7 +175,7 @@ record LedgerPlanner(
     }
 
     private String qualify(String placement) {
-        return selection.qualifyFingerprint(Digest.of(placement).brief())
+        return Digest.of(placement).brief()
                 + batch.map(slice -> " " + slice.index() + "/" + slice.count()).orElse("");
     }
 }

@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -105,28 +104,13 @@ record RepairClusterSnapshot(
             Optional<KeyspaceRepairProgress> previousRepair) {
         String queriedNode = selectLiveNode(coordinators);
         TokenRangeCache.CachedRanges cachedRanges = readAgreedRanges(keyspace, queriedNode);
-        return new LedgerPlanner(
-                        this, keyspace, addressesIn(datacenters), coordinators, PartSelection.ALL, Optional.empty())
+        return new LedgerPlanner(this, keyspace, addressesIn(datacenters), coordinators, Optional.empty())
                 .plan(
                         cachedRanges.ranges().stream()
                                 .filter(owned -> isSelected.test(owned.range()))
                                 .toList(),
                         () -> estimateRepairSize(keyspace.tables().size(), cachedRanges, queriedNode),
                         previousRepair);
-    }
-
-    /** Reads the ranges for a planner, and returns its ledger for commands that cover this number of tables. A new size estimate is adjusted first. */
-    RepairLedger createLedger(
-            LedgerPlanner planner,
-            String queriedNode,
-            int tableCount,
-            UnaryOperator<RepairSize> adjustSize,
-            Optional<KeyspaceRepairProgress> previousRepair) {
-        TokenRangeCache.CachedRanges cachedRanges = readAgreedRanges(planner.keyspace(), queriedNode);
-        return planner.plan(
-                cachedRanges.ranges(),
-                () -> adjustSize.apply(estimateRepairSize(tableCount, cachedRanges, queriedNode)),
-                previousRepair);
     }
 
     /** Reads the ranges, and throws if they name a replica that is not in the ring. */

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One repair or preview of some ranges of a keyspace. Its coordinator is a replica of all of these ranges.
+ * One repair of some ranges of a keyspace. Its coordinator is a replica of all of these ranges.
  *
  * @param nodes the nodes that read their data for the command
  * @param bytesPerNode the approximate amount that each of them reads
@@ -24,17 +24,11 @@ record RepairCommand(
 
     /** The kinds of repair that a command can run. */
     enum Kind {
-        REPAIR("NONE"),
+        REPAIR,
         /** A Paxos-only repair, which finishes incomplete lightweight transactions and compares no data. */
-        TRANSACTIONS("NONE"),
-        /** A preview repair, which compares Merkle trees and streams nothing. */
-        PREVIEW("ALL");
-
-        private final String previewKind;
-
-        Kind(String previewKind) {
-            this.previewKind = previewKind;
-        }
+        TRANSACTIONS,
+        /** A repair between two nodes that streams only to its coordinator. */
+        PULL
     }
 
     RepairCommand {
@@ -53,8 +47,12 @@ record RepairCommand(
         options.put("primaryRange", "false");
         options.put("incremental", "false");
         options.put("jobThreads", "1");
-        options.put("previewKind", kind.previewKind);
-        options.put("dataCenters", String.join(",", new TreeSet<>(datacenters)));
+        if (kind == Kind.PULL) {
+            options.put("pullRepair", "true");
+            options.put("hosts", String.join(",", new TreeSet<>(nodes)));
+        } else {
+            options.put("dataCenters", String.join(",", new TreeSet<>(datacenters)));
+        }
         options.put(
                 "ranges",
                 String.join(

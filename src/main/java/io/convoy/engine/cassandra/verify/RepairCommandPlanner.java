@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Splits the repair or comparison of a keyspace into repair commands, using few coordinators. Each command stays within
+ * Splits the repair of a keyspace into repair commands, using few coordinators. Each command stays within
  * the limits of {@link RepairSize} on bytes and Merkle trees, unless it has only a single range. The same ring always
  * gives the same commands in the same order.
  */
@@ -69,7 +69,7 @@ final class RepairCommandPlanner {
             for (TokenRange piece : size.splitRange(range)) {
                 long bytes = size.estimateBytesIn(piece);
                 if (pendingBytes + bytes > RepairSize.MAX_BYTES_PER_COMMAND
-                        || (!isInCommand && !size.allowsTrees(pendingTrees + trees))) {
+                        || (!isInCommand && pendingTrees + trees > RepairSize.MAX_TREES_PER_COMMAND)) {
                     finishCommand(coordinator);
                     isInCommand = false;
                 }

@@ -4,7 +4,6 @@ import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.StorageService;
-import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.migration.execution.run.StreamGate;
 import java.util.ArrayList;
@@ -46,9 +45,6 @@ final class RepairCommandRunner {
      */
     private final Set<LedgerCommand> failedInThisPoll = new HashSet<>();
 
-    /** A completed command and the status text that its coordinator reported. */
-    record CompletedCommand(RepairCommand command, List<String> tables, String statusText) {}
-
     /**
      * Identifies a repair command.
      *
@@ -62,31 +58,25 @@ final class RepairCommandRunner {
         }
     }
 
-    /**
-     * The status that a coordinator reports for a command. At most one component is present; all are empty if the node
-     * does not know the command.
-     */
-    private record CommandStatus(Optional<RunningRepair> running, Optional<String> result, Optional<String> failure) {
+    /** The status that a coordinator reports for a command. */
+    private record CommandStatus(Optional<RunningRepair> running, boolean isCompleted, Optional<String> failure) {
 
-        static final CommandStatus LOST = new CommandStatus(Optional.empty(), Optional.empty(), Optional.empty());
+        static final CommandStatus LOST = new CommandStatus(Optional.empty(), false, Optional.empty());
+        static final CommandStatus COMPLETED = new CommandStatus(Optional.empty(), true, Optional.empty());
 
         static CommandStatus ofRunning(RunningRepair repair) {
-            return new CommandStatus(Optional.of(repair), Optional.empty(), Optional.empty());
-        }
-
-        static CommandStatus ofCompleted(String statusText) {
-            return new CommandStatus(Optional.empty(), Optional.of(statusText), Optional.empty());
+            return new CommandStatus(Optional.of(repair), false, Optional.empty());
         }
 
         static CommandStatus ofFailed(String reason) {
-            return new CommandStatus(Optional.empty(), Optional.empty(), Optional.of(reason));
+            return new CommandStatus(Optional.empty(), false, Optional.of(reason));
         }
     }
 
     /**
      * Creates a runner for one poll.
      *
-     * @param tableFilter the tables to repair; empty means those of each ledger
+     * @param tableFilter the tables to repair; empty means all
      */
     RepairCommandRunner(
             ClusterConnections clusterConnections,
@@ -102,22 +92,21 @@ final class RepairCommandRunner {
     }
 
     /**
-     * Polls the running repair commands, starts further ones within the limits, and returns those that have completed.
+     * Polls the running repair commands, and starts further ones within the limits.
      *
      * @param ledgers the repair commands of each keyspace, with their progress
      * @param liveNodes the nodes that are up; a command starts only if all of its nodes are up
      * @param maxRunning the maximum number of commands that run at once; callers pass 1 to keep the load on the cluster
      *     low
-     * @param streams must allow each start of a real repair; the other kinds stream nothing, and do not ask
+     * @param streams must allow each start of a command that can stream
      */
-    List<CompletedCommand> advance(
-            List<RepairLedger> ledgers, Set<String> liveNodes, int maxRunning, StreamGate streams) {
-        List<CompletedCommand> completed = new ArrayList<>();
+    void advance(List<RepairLedger> ledgers, Set<String> liveNodes, int maxRunning, StreamGate streams) {
+
         List<LedgerCommand> running = listRunning(ledgers);
-        applyStatuses(running, queryInParallel(running, this::pollStatus), completed);
+        applyStatuses(running, queryInParallel(running, this::pollStatus));
         tablesFingerprints.clear();
         List<LedgerCommand> nextCommands = selectNextCommands(ledgers, liveNodes, maxRunning);
-        boolean mayStream = kind == RepairCommand.Kind.REPAIR;
+        boolean mayStream = kind != RepairCommand.Kind.TRANSACTIONS;
         if (mayStream && !nextCommands.isEmpty() && !streams.requestRepair()) {
             nextCommands = List.of();
         }
@@ -125,11 +114,10 @@ final class RepairCommandRunner {
                 .setAttempts(
                         entry.index(),
                         entry.ledger().attemptsOf(entry.index()).withTablesFingerprint(readTablesFingerprint(entry))));
-        applyStatuses(nextCommands, queryInParallel(nextCommands, this::startCommand), completed);
+        applyStatuses(nextCommands, queryInParallel(nextCommands, this::startCommand));
         if (mayStream) {
             streams.reportRunning(!listRunning(ledgers).isEmpty());
         }
-        return completed;
     }
 
     private static List<LedgerCommand> listRunning(List<RepairLedger> ledgers) {
@@ -189,7 +177,7 @@ final class RepairCommandRunner {
             return node.isRepairing(repair.number()) ? CommandStatus.ofRunning(repair) : CommandStatus.LOST;
         }
         return switch (status.get(0)) {
-            case "COMPLETED" -> CommandStatus.ofCompleted(String.join("\n", status.subList(1, status.size())));
+            case "COMPLETED" -> CommandStatus.COMPLETED;
             case "FAILED" -> CommandStatus.ofFailed(String.join("; ", status.subList(1, status.size())));
             default -> CommandStatus.ofRunning(repair);
         };
@@ -198,61 +186,43 @@ final class RepairCommandRunner {
     /** Starts the repair on its coordinator. Cassandra returns the command number 0 if there is nothing to repair. */
     private CommandStatus startCommand(LedgerCommand entry) {
         RepairCommand command = entry.command();
-        if (kind == RepairCommand.Kind.PREVIEW
-                && !clusterConnections.capabilities(command.coordinator()).has(NodeFeature.PREVIEW_REPAIR)) {
-            // The node would ignore the preview option and run a real repair.
-            return CommandStatus.ofCompleted(PreviewReport.NOT_SUPPORTED);
-        }
+
         StorageService node = clusterConnections.storageService(command.coordinator());
         long nodeStartedAt = node.readStartMillis();
         try {
             int repairNumber = clusterConnections
                     .capabilities(node.address())
-                    .startRepair(
-                            command.keyspace(),
-                            command.toRepairOptions(
-                                    kind,
-                                    datacenters,
-                                    tableFilter.isEmpty() ? entry.ledger().tables() : tableFilter));
+                    .startRepair(command.keyspace(), command.toRepairOptions(kind, datacenters, tableFilter));
+            if (repairNumber == 0 && kind == RepairCommand.Kind.PULL) {
+                return CommandStatus.ofFailed(node.address() + " knows no second replica");
+            }
             return repairNumber == 0
-                    ? CommandStatus.ofCompleted(PreviewReport.NOTHING_TO_DO)
+                    ? CommandStatus.COMPLETED
                     : CommandStatus.ofRunning(new RunningRepair(repairNumber, nodeStartedAt));
         } catch (NodeRefusedException e) {
             return CommandStatus.ofFailed(String.valueOf(e.getMessage()));
         }
     }
 
-    private void applyStatuses(
-            List<LedgerCommand> entries, Map<Integer, CommandStatus> statuses, List<CompletedCommand> completed) {
+    private void applyStatuses(List<LedgerCommand> entries, Map<Integer, CommandStatus> statuses) {
         statuses.forEach((index, commandStatus) -> {
             LedgerCommand entry = entries.get(index);
             entry.ledger().markNotRunning(entry.index());
             commandStatus.running().ifPresent(repair -> entry.ledger().markRunning(entry.index(), repair));
-            commandStatus.result().ifPresent(statusText -> recordCompletion(entry, statusText, completed));
-            commandStatus.failure().ifPresent(reason -> recordFailure(entry, reason, completed));
+            if (commandStatus.isCompleted()) {
+                entry.ledger().markCompleted(entry.index());
+            }
+            commandStatus.failure().ifPresent(reason -> recordFailure(entry, reason));
         });
     }
 
-    private static void recordCompletion(LedgerCommand entry, String statusText, List<CompletedCommand> completed) {
-        entry.ledger().markCompleted(entry.index());
-        completed.add(new CompletedCommand(entry.command(), entry.ledger().tables(), statusText));
-    }
-
-    /**
-     * Counts a failed attempt of a repair command. A preview repair can keep failing because tables are being created
-     * or dropped. If that has used up its attempts, it is completed without a result, so that its ranges are compared
-     * row by row instead.
-     */
-    private void recordFailure(LedgerCommand entry, String reason, List<CompletedCommand> completed) {
+    private void recordFailure(LedgerCommand entry, String reason) {
         RepairAttempts attempts = entry.ledger()
                 .attemptsOf(entry.index())
                 .withTablesFingerprint(readTablesFingerprint(entry))
                 .withFailure(reason);
         entry.ledger().setAttempts(entry.index(), attempts);
         failedInThisPoll.add(entry);
-        if (attempts.hasReachedLimit() && attempts.haveTablesChanged() && kind == RepairCommand.Kind.PREVIEW) {
-            recordCompletion(entry, PreviewReport.TABLES_CHANGED, completed);
-        }
     }
 
     /**

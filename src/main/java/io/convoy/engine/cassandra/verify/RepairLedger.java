@@ -22,7 +22,6 @@ final class RepairLedger {
     private final Map<Integer, RunningRepair> running;
     private final Map<Integer, RepairAttempts> attemptsByCommand;
     private Optional<CommandCoverage> coverage = Optional.empty();
-    private List<String> tables = List.of();
 
     /**
      * Creates the tracker for a keyspace's repair commands.
@@ -64,15 +63,6 @@ final class RepairLedger {
 
     void setCoverage(CommandCoverage newCoverage) {
         coverage = Optional.of(newCoverage);
-    }
-
-    /** Restricts the commands that start from now on to these tables. An empty list means no restriction. */
-    void restrictTo(List<String> tableNames) {
-        tables = List.copyOf(tableNames);
-    }
-
-    List<String> tables() {
-        return tables;
     }
 
     List<RepairCommand> commands() {

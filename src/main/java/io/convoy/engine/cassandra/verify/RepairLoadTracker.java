@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * <p>A node coordinates only one real repair at a time. Cassandra 5.0 writes a repair's history on a thread that handles
  * replicas' responses, of which it has one per core. If repairs occupy them all, every request of that node times out.
- * Previews and Paxos repairs do not write that history.
+ * Paxos repairs do not write that history.
  *
  */
 final class RepairLoadTracker {
@@ -59,8 +59,7 @@ final class RepairLoadTracker {
     boolean canAdmit(RepairCommand command) {
         return switch (kind) {
             case TRANSACTIONS -> true;
-            case PREVIEW -> fitsAllNodes(command);
-            case REPAIR -> !coordinators.contains(command.coordinator()) && fitsAllNodes(command);
+            case REPAIR, PULL -> !coordinators.contains(command.coordinator()) && fitsAllNodes(command);
         };
     }
 

@@ -1,17 +1,17 @@
 package io.convoy.engine.cassandra.verify;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.convoy.engine.cassandra.model.TokenRange;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The estimated size of a keyspace, which determines how its repair is split into commands.
  *
  * @param bytes the size of a single copy of the data
  * @param tables the number of tables, each of which has its own Merkle tree
- * @param treeLimit replaces {@link #MAX_TREES_PER_COMMAND}
  */
-record RepairSize(long bytes, int tables, Optional<Integer> treeLimit) {
+@JsonIgnoreProperties("treeLimit")
+record RepairSize(long bytes, int tables) {
 
     /**
      * The maximum amount of data in one repair command, about what a node reads in two minutes. Repeating a failed
@@ -29,28 +29,12 @@ record RepairSize(long bytes, int tables, Optional<Integer> treeLimit) {
      */
     private static final long SMALL_KEYSPACE_BYTES = 64L << 20;
 
-    RepairSize(long bytes, int tables) {
-        this(bytes, tables, Optional.empty());
-    }
-
     /** Extrapolates the keyspace's size from one node's data and the ranges that it owns. */
     static RepairSize estimate(long nodeBytes, List<TokenRange> nodeRanges, int tables) {
         double share =
                 nodeRanges.stream().mapToDouble(TokenRange::fractionOfRing).sum();
         long bytes = share == 0 ? nodeBytes : (long) (nodeBytes / Math.min(1, share));
         return new RepairSize(bytes, bytes < SMALL_KEYSPACE_BYTES ? 1 : tables);
-    }
-
-    RepairSize scaleBytes(double share) {
-        return new RepairSize((long) (bytes * share), tables, treeLimit);
-    }
-
-    RepairSize withTreeLimit(int limit) {
-        return new RepairSize(bytes, tables, Optional.of(limit));
-    }
-
-    boolean allowsTrees(int trees) {
-        return trees <= treeLimit.orElse(MAX_TREES_PER_COMMAND);
     }
 
     long estimateBytesIn(TokenRange range) {

@@ -1,12 +1,12 @@
 package io.convoy.engine.cassandra.verify;
 
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.rows.TokenSubrange;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.Replication;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.ObjectName;
 
@@ -22,7 +21,7 @@ import javax.management.ObjectName;
  * Finds new nodes that hold far too little of a keyspace, whatever the cause. Compaction can shrink a whole datacenter,
  * so a node must be far below both the emptiest old node and the median new one, relative to its share of the ring.
  */
-record ReplicaSizes(CassandraStep.VerifyDatacenter step, RepairClusterSnapshot snapshot, Executor executor) {
+record ReplicaSizes(WriteFlow flow, RepairClusterSnapshot snapshot, Executor executor) {
 
     private static final double FAR_BELOW = 0.75;
 
@@ -31,16 +30,19 @@ record ReplicaSizes(CassandraStep.VerifyDatacenter step, RepairClusterSnapshot s
 
     private static final double RING_WIDTH = 0x1p64;
 
-    /** Returns their host ids. A node that does not answer is left out. */
-    Set<String> findUndersizedNodes() {
+    /** Lists the keyspaces that have such a node. A node that does not answer is left out. */
+    List<String> listUndersizedKeyspaces(List<String> keyspaces) {
         Map<Replication, Map<String, Double>> shares = new HashMap<>();
-        return step.keyspaces().stream()
+        return keyspaces.stream()
                 .flatMap(name -> snapshot.findKeyspace(name).stream())
                 .filter(keyspace -> !keyspace.isSystem())
-                .flatMap(keyspace -> findUndersizedNodes(
-                        keyspace, shares.computeIfAbsent(keyspace.replication(), unused -> readShares(keyspace))))
-                .map(Peer::hostId)
-                .collect(Collectors.toSet());
+                .filter(keyspace -> findUndersizedNodes(
+                                keyspace,
+                                shares.computeIfAbsent(keyspace.replication(), unused -> readShares(keyspace)))
+                        .findAny()
+                        .isPresent())
+                .map(Keyspace::name)
+                .toList();
     }
 
     private Stream<Peer> findUndersizedNodes(Keyspace keyspace, Map<String, Double> shares) {
@@ -55,13 +57,13 @@ record ReplicaSizes(CassandraStep.VerifyDatacenter step, RepairClusterSnapshot s
                                 / shares.getOrDefault(address, 1.0),
                         executor)
                 .results();
-        List<Double> ofSources = sortDensities(step.source(), densities);
-        List<Double> ofTargets = sortDensities(step.datacenter(), densities);
+        List<Double> ofSources = sortDensities(flow.origin(), densities);
+        List<Double> ofTargets = sortDensities(flow.destination(), densities);
         if (ofSources.isEmpty() || ofTargets.isEmpty()) {
             return Stream.empty();
         }
         double expected = Math.min(ofSources.get(0), ofTargets.get(ofTargets.size() / 2));
-        return snapshot.ring().peersIn(step.datacenter()).stream().filter(peer -> {
+        return snapshot.ring().peersIn(flow.destination()).stream().filter(peer -> {
             double density = densities.getOrDefault(peer.address(), expected);
             return density < FAR_BELOW * expected
                     && (expected - density) * shares.getOrDefault(peer.address(), 0.0) > MIN_MISSING_BYTES;
@@ -70,11 +72,11 @@ record ReplicaSizes(CassandraStep.VerifyDatacenter step, RepairClusterSnapshot s
 
     /** Returns the fraction of the ring that each live replica in the two datacenters holds. */
     private Map<String, Double> readShares(Keyspace keyspace) {
-        Set<String> nodes = snapshot.addressesIn(List.of(step.source(), step.datacenter()));
+        Set<String> nodes = snapshot.addressesIn(List.of(flow.origin(), flow.destination()));
         nodes.retainAll(snapshot.liveNodes());
         Map<String, Double> shares = new TreeMap<>();
         for (OwnedRange owned : snapshot.readRanges(
-                        keyspace, snapshot.selectLiveNode(snapshot.addressesIn(List.of(step.datacenter()))))
+                        keyspace, snapshot.selectLiveNode(snapshot.addressesIn(List.of(flow.destination()))))
                 .ranges()) {
             double width = TokenSubrange.of(List.of(owned.range())).stream()
                     .mapToDouble(part -> part.until() - part.after())

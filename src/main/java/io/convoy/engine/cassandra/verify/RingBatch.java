@@ -6,14 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One of {@code count} parts of the token ring. The ring is divided into 64 equal sectors, and a batch has one slice of
+ * One of {@code count} parts of the token ring. The ring is divided into equal sectors, and a batch has one slice of
  * each. A batch therefore keeps nodes all around the ring busy, and does not depend on the nodes' tokens.
+ *
+ * @param sectorBits the binary logarithm of the tokens in a sector
  */
-record RingBatch(int index, int count) {
+record RingBatch(int index, int count, int sectorBits) {
 
-    private static final int SECTOR_BITS = 58;
-    private static final BigInteger SECTOR = BigInteger.ONE.shiftLeft(SECTOR_BITS);
     private static final BigInteger RING = BigInteger.ONE.shiftLeft(Long.SIZE);
+
+    /** Creates a batch of 64 slices. */
+    RingBatch(int index, int count) {
+        this(index, count, 58);
+    }
 
     /** Returns the parts of the range that belong to this batch. */
     List<TokenRange> intersect(TokenRange range) {
@@ -26,9 +31,9 @@ record RingBatch(int index, int count) {
             right = right.add(RING);
         }
         List<TokenRange> parts = new ArrayList<>();
-        for (BigInteger sector = left.shiftRight(SECTOR_BITS).shiftLeft(SECTOR_BITS);
+        for (BigInteger sector = left.shiftRight(sectorBits).shiftLeft(sectorBits);
                 sector.compareTo(right) < 0;
-                sector = sector.add(SECTOR)) {
+                sector = sector.add(offsetOf(count))) {
             BigInteger from = left.max(sector.add(offsetOf(index)));
             BigInteger to = right.min(sector.add(offsetOf(index + 1)));
             if (from.compareTo(to) < 0) {
@@ -40,6 +45,6 @@ record RingBatch(int index, int count) {
     }
 
     private BigInteger offsetOf(int slice) {
-        return SECTOR.multiply(BigInteger.valueOf(slice)).divide(BigInteger.valueOf(count));
+        return BigInteger.valueOf(slice).shiftLeft(sectorBits).divide(BigInteger.valueOf(count));
     }
 }

@@ -1,6 +1,5 @@
 /**
- * Verifies that two datacenters hold the same data, and runs repairs. No other package imports this one; its step
- * handlers are discovered through CDI.
+ * Runs repairs and the pulls of a pass, and checks a copy's sizes and a sample of its rows.
  */
 @NullMarked
 package io.convoy.engine.cassandra.verify;

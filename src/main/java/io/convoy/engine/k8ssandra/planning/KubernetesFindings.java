@@ -305,7 +305,7 @@ final class KubernetesFindings {
             addWarning(
                     "rebuild",
                     "A standard rebuild reads each range from one replica, and can miss rows that only a quorum has."
-                            + " The comparison repairs the ranges that differ, which can bring deleted rows back."
+                            + " A pass before the cutover brings them."
                             + " The new nodes get -Dcassandra.reset_bootstrap_progress=false,"
                             + " so that a failed rebuild can go on; remove it after the move.",
                     "Repair the cluster before, or remove 'rebuild: standard' from target.access.kubernetes.");

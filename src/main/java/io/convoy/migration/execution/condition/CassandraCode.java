@@ -12,8 +12,13 @@ public enum CassandraCode implements ConditionCode {
             Effect.WARN,
             Concern.SCHEDULE,
             "Pause the jobs that truncate tables",
-            "Pause the jobs that truncate or recreate the named tables until the copy has ended. A waived table is not compared."),
+            "Pause the jobs that truncate or recreate the named tables until the copy has ended. A waived table gets no pass."),
 
+    DELETIONS_MISSED(
+            Effect.NEED_PERSON,
+            Concern.DATA,
+            "Decide about missed deletions",
+            "Waive a table whose rows only expire. For any other, have the application repeat its deletions since the outage began, and then waive it."),
     DOWNTIME_TOO_LONG(
             Effect.CLOSE_GATE,
             Concern.SCHEDULE,
@@ -114,8 +119,8 @@ public enum CassandraCode implements ConditionCode {
     REPLICAS_UNPROVEN(
             Effect.NEED_PERSON,
             Concern.DATA,
-            "Check the comparison",
-            "Keep all nodes running, and correct what keeps the comparison from passing. Convoy compares again."),
+            "Check the pass",
+            "Keep all nodes running, and correct what the step reports. Convoy continues the pass."),
 
     REPLICATION_CHANGED(
             Effect.NEED_PERSON,
@@ -133,13 +138,13 @@ public enum CassandraCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.DATA,
             "Check the differing rows",
-            "Keep both datacenters running, and move no clients. Repair the named tables, then use `convoy retry` if the run has stopped."),
+            "Keep both datacenters running, and move no clients. Find out why only the new one has these rows, and do not repair their tables."),
 
     RETURN_DELAYED(
             Effect.WARN,
             Concern.DATA,
             "Decide whether the clients can wait",
-            "Let the comparison end, and the gate opens by itself. Or waive `proof:missed-writes`, and the clients can miss writes."),
+            "Let the pass end, and the gate opens by itself. Or waive `proof:missed-writes`, and the clients can miss writes."),
 
     ROWS_MAY_HAVE_RETURNED(
             Effect.NEED_PERSON,
@@ -163,7 +168,7 @@ public enum CassandraCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.DATA,
             "Check the unreadable tables",
-            "Correct what keeps Convoy from reading the named tables. A waived table is not compared."),
+            "Correct what keeps Convoy from reading the named tables. A waived table gets no pass."),
 
     TRANSACTIONS_IN_USE(
             Effect.NEED_PERSON,

@@ -98,7 +98,7 @@ public final class StepObjections {
     }
 
     /** Returns whether the objection is overruled for the direction in which the run goes now. */
-    static boolean isOverruled(StepContext context, StepObjection objection) {
+    public static boolean isOverruled(StepContext context, StepObjection objection) {
         return (!objection.isLoss() && isWaivedByInventory(context, objection.name()))
                 || Waiver.find(context.notes(), objection.kind(), objection.name())
                         .filter(waiver -> context.direction() == RunState.Direction.FORWARD || waiver.coversRollback())

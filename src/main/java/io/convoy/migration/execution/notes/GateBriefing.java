@@ -3,6 +3,7 @@ package io.convoy.migration.execution.notes;
 import io.convoy.common.base.StepId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Facts that an earlier step has read from the cluster, and that a gate shows with its question. */
 public record GateBriefing(List<String> lines) {
@@ -18,7 +19,16 @@ public record GateBriefing(List<String> lines) {
         notes.put(KEY.child(gate), this);
     }
 
+    /** Stores one proof's own part of the briefing. */
+    public void saveTo(RunNotes notes, String gate, String proof) {
+        notes.put(KEY.child(gate, proof), this);
+    }
+
     public static Optional<GateBriefing> find(RunNotes notes, StepId gate) {
-        return notes.find(KEY.child(gate.word()));
+        NoteKey<GateBriefing> key = KEY.child(gate.word());
+        return Stream.concat(
+                        notes.find(key).stream(), notes.findAll(key).stream().filter(part -> !part.lines.isEmpty()))
+                .reduce((first, second) -> new GateBriefing(Stream.concat(first.lines.stream(), second.lines.stream())
+                        .toList()));
     }
 }

@@ -1,6 +1,5 @@
 package io.convoy.migration.execution.notes;
 
-import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
@@ -40,20 +39,7 @@ public record StepObjection(Kind kind, String name, String detail) {
         return new StepObjection(Kind.WAIVABLE, type + ":" + name, detail);
     }
 
-    /** Creates a waivable objection to a table's tokens after the first and up to the second. */
-    public static StepObjection ofTableRange(String table, long after, long until, String detail) {
-        return waivable("table", table + "@" + after + ":" + until, detail);
-    }
 
-    /** Returns the objection to the whole table, which an operator may waive instead of one to a range of it. */
-    public Optional<StepObjection> findWider() {
-        return name.startsWith("table:") && name.contains("@")
-                ? Optional.of(new StepObjection(
-                        kind,
-                        name.substring(0, name.indexOf('@')),
-                        "The whole table, because some of its ranges cannot be read"))
-                : Optional.empty();
-    }
 
     public boolean isLoss() {
         return kind == Kind.LOSS;

@@ -22,9 +22,11 @@ public record Waiver(
         this(objection, reason, by, at, Optional.empty());
     }
 
-    /** Marks a waiver of the move itself. In a rollback, a proof is about the other side and about later writes. */
+    /** Marks a waiver of the move itself. In a rollback, a proof or a missed deletion is about the other side and about later writes. */
     public Waiver beforeRollback() {
-        return objection.name().startsWith("proof:") ? new Waiver(objection, reason, by, at, Optional.of(true)) : this;
+        return objection.name().startsWith("proof:") || objection.name().startsWith("deleted-rows:")
+                ? new Waiver(objection, reason, by, at, Optional.of(true))
+                : this;
     }
 
     public boolean coversRollback() {

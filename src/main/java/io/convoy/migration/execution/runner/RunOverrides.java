@@ -27,6 +27,7 @@ import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
@@ -115,10 +116,7 @@ public class RunOverrides {
     public Run waiveObjections(RunId id, Set<String> names, String reason, Actor actor) {
         Run run = lockActive(id);
         Position position = Position.of(run, plans.requirePlan(run));
-        List<StepObjection> waivable = listWaivable(id, position).stream()
-                .flatMap(objection -> Stream.concat(Stream.of(objection), objection.findWider().stream()))
-                .distinct()
-                .toList();
+        List<StepObjection> waivable = listWaivable(id, position);
         List<String> unknownNames = names.stream()
                 .filter(name -> !namesOf(waivable).contains(name))
                 .sorted()
@@ -203,6 +201,10 @@ public class RunOverrides {
                         progress
                                 .flatMap(Progress::gateClosure)
                                 .filter(GateClosure::hasProof)
+                                .or(() -> position.findCurrentStep()
+                                        .flatMap(step -> step.traits().stream(StepTrait.PreparesProof.class)
+                                                .findFirst())
+                                        .map(proof -> new GateClosure(proof.name(), false)))
                                 .map(GateClosure::toObjection)
                                 .stream())
                 .distinct()

@@ -305,21 +305,19 @@ final class CassandraStepDescriptions {
                                     + " first.")),
             new StepDescription<>(
                     VerifyDatacenter.class,
-                    s -> "A quorum read of " + codes(s.keyspaces()) + " returns the same data in "
-                            + code(s.datacenter())
-                            + " as in " + code(s.source())
-                            + (s.standstill().orElse(false) ? "" : ", materialized views included")
-                            + s.percent()
-                                    .map(CassandraStepDescriptions::describeSamples)
-                                    .orElse("")
-                            + (s.purpose() == VerifyDatacenter.Purpose.REPEAT
-                                    ? ". Only ranges with a replica that may have missed a write since the last comparison"
-                                            + " are compared."
-                                    : "."),
-                    s -> "CONSISTENCY LOCAL_QUORUM and the same SELECT in cqlsh, on a node of " + s.source()
-                            + " and on one of " + s.datacenter(),
+                    s -> s.purpose() == VerifyDatacenter.Purpose.REPEAT
+                            ? "No pass over " + codes(s.keyspaces()) + " is due between " + code(s.source()) + " and "
+                                    + code(s.datacenter()) + "."
+                            : "The sizes and a sample of the rows of " + codes(s.keyspaces()) + " in "
+                                    + code(s.datacenter()) + " are compared with " + code(s.source())
+                                    + s.percent()
+                                            .map(CassandraStepDescriptions::describeSamples)
+                                            .orElse("") + ".",
+                    s -> s.purpose() == VerifyDatacenter.Purpose.REPEAT
+                            ? "nodetool repair --full --pull --in-hosts NODE,SOURCE -st START -et END -- KEYSPACE, for each range of each node that stays"
+                            : "nodetool tablestats KEYSPACE, and the same SELECT at LOCAL_QUORUM in both datacenters",
                     new ClientImpact(
-                            "Every node reads its data once to build Merkle trees, as for a repair. Where replicas disagree, reading and repairing single rows can bring deleted ones back."),
+                            "A sample only reads rows. In a pass, every node reads its data once to build Merkle trees, and only differences are streamed."),
                     ResidualRisk.NONE),
             new StepDescription<>(
                     TakeSnapshot.class,
@@ -348,7 +346,7 @@ final class CassandraStepDescriptions {
     private static String describeSamples(Map<String, Integer> percentByKeyspace) {
         return percentByKeyspace.entrySet().stream()
                 .map(keyspace -> keyspace.getValue() + " % of " + code(keyspace.getKey()))
-                .collect(Collectors.joining(", ", "; only samples are compared of some: ", ""));
+                .collect(Collectors.joining(", ", ". The sample is ", ""));
     }
 
     private static String describeNodesPerRack(Map<String, Integer> nodesPerRack) {

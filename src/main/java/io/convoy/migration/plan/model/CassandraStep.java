@@ -285,13 +285,13 @@ public sealed interface CassandraStep extends Step {
     }
 
     /**
-     * Verifies that both datacenters hold the same data, comparing range by range without streaming. An operator can
-     * accept that constantly changing rows are not compared.
+     * Checks a copy by its sizes and a sample of rows or, as a repetition, runs the passes that are due.
      *
-     * @param percent the percentage to compare, for each keyspace that is only sampled
+     * @param percent the share of the sample, for each keyspace for which it was chosen
      * @param again the stored form of {@link #purpose()}
-     * @param standstill whether clients are stopped during the comparison. If so, counter tables and materialized views
-     *     are left to a later comparison, which is safe because lightweight transactions never read them.
+     * @param standstill whether clients are stopped during the step
+     * @param passBudget the time into which all passes before a cutover must fit for one to be repeated, and likewise the
+     *     repetitions of the last pass. Plans of 0.4.0 and older have none, and their gates allow no stale rows.
      */
     record VerifyDatacenter(
             String datacenter,
@@ -299,8 +299,18 @@ public sealed interface CassandraStep extends Step {
             List<String> keyspaces,
             Optional<Map<String, Integer>> percent,
             Optional<Boolean> again,
-            Optional<Boolean> standstill)
+            Optional<Boolean> standstill,
+            Optional<Duration> passBudget)
             implements CassandraStep {
+
+        public static final Duration PASS_BUDGET = Duration.ofHours(8);
+
+        /** The bound of a sample whose share was not chosen. */
+        public static final Duration LONGEST_SAMPLE = Duration.ofHours(1);
+
+        /** The gates' proof whose waiver skips the pass before a cutover. */
+        public static final String PROOF = "missed-writes";
+
         public VerifyDatacenter {
             keyspaces = List.copyOf(keyspaces);
             percent = percent.map(TreeMap::new).map(Collections::unmodifiableMap);
@@ -313,14 +323,14 @@ public sealed interface CassandraStep extends Step {
                 List<String> keyspaces,
                 Optional<Map<String, Integer>> percent,
                 Optional<Boolean> again) {
-            this(datacenter, source, keyspaces, percent, again, Optional.empty());
+            this(datacenter, source, keyspaces, percent, again, Optional.empty(), Optional.empty());
         }
 
         public VerifyDatacenter withKeyspaces(List<String> names) {
-            return new VerifyDatacenter(datacenter, source, names, percent, again, standstill);
+            return new VerifyDatacenter(datacenter, source, names, percent, again, standstill, passBudget);
         }
 
-        /** Creates a step that compares all data. */
+        /** Creates the check of a copy, with the default sample. */
         public VerifyDatacenter(String datacenter, String source, List<String> keyspaces) {
             this(datacenter, source, keyspaces, Optional.empty(), Optional.empty());
         }
@@ -333,6 +343,7 @@ public sealed interface CassandraStep extends Step {
         @Override
         public StepTraits traits() {
             return StepTraits.of(Flag.VERIFIES)
+                    .withIf(purpose() == Purpose.REPEAT, new StepTrait.PreparesProof(PROOF))
                     .withIf(
                             standstill.orElse(false),
                             new StepTrait.LossIfSkipped(
@@ -348,7 +359,7 @@ public sealed interface CassandraStep extends Step {
             AFTER_COPY,
             /** The first comparison of keyspaces that an amendment adds. Clients may use the datacenter's other keyspaces already. */
             AFTER_AMENDMENT,
-            /** Repeats an earlier comparison, for the ranges in which a replica may have missed a write since then. */
+            /** Runs the passes that are due. After the last cutover, that is the last pass. */
             REPEAT
         }
 

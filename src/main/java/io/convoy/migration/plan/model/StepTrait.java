@@ -83,4 +83,7 @@ public sealed interface StepTrait {
                             + " delete by a shorter retention or by compaction");
         }
     }
+
+    /** The step does the work of a client gate's proof in advance, so that proof can already be waived. */
+    record PreparesProof(String name) implements StepTrait {}
 }

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves a keyspace that holds all of a cluster's data: once as planned, and once through an amendment. */
 class AmendedDraftsTest {
@@ -65,12 +65,14 @@ class AmendedDraftsTest {
         assertThat(actual.limit()).isEqualTo(expected.limit().plusDays(daysForGrowth));
     }
 
-    @Test
-    void aLaterComparisonSamplesTheAddedKeyspaceToo() {
-        assertThat(((VerifyDatacenter)
-                                amended.run.findStep("verify-again-dc_new").apply())
-                        .percent())
-                .contains(Map.of("other", 10, "shop", 10));
+    @ParameterizedTest
+    @ValueSource(strings = {"catch-up-dc_new", "verify-again-dc_new"})
+    void aLaterPassCoversAllOfTheAddedKeyspaceAndKeepsItsBudget(String name) {
+        VerifyDatacenter pass = (VerifyDatacenter) amended.run.findStep(name).apply();
+
+        assertThat(pass.keyspaces()).contains("other", "shop");
+        assertThat(pass.percent()).isEmpty();
+        assertThat(pass.passBudget()).contains(VerifyDatacenter.PASS_BUDGET);
     }
 
     private static AmendedRing createRing(String keyspace) {

@@ -30,6 +30,11 @@ record FakeMBeans(FakeRing ring, FakeRing.Node node) implements Stubs.Behavior {
                 new AttributeList(Stream.of((String[]) arguments[1])
                         .map(name -> new Attribute(name, readAttribute(bean, name)))
                         .toList());
+            case "setAttribute" -> {
+                Attribute attribute = (Attribute) arguments[1];
+                node.attributes.put(attribute.getName(), attribute.getValue().toString());
+                yield true;
+            }
             case "queryNames" ->
                 listMetrics().keySet().stream().filter(bean::apply).collect(Collectors.toSet());
             case "isRegistered" -> listMetrics().containsKey(bean);
@@ -39,6 +44,9 @@ record FakeMBeans(FakeRing ring, FakeRing.Node node) implements Stubs.Behavior {
     }
 
     private Object readAttribute(ObjectName bean, String name) {
+        if (name.endsWith("MebibytesPerSecAsDouble")) {
+            return Double.valueOf(node.attributes.getOrDefault(name.replace("AsDouble", ""), "24"));
+        }
         return switch (name) {
             case "Count", "Value", "99thPercentile" -> listMetrics().getOrDefault(bean, 0L);
             case "StartTime" -> node.startMillis;
@@ -48,6 +56,7 @@ record FakeMBeans(FakeRing ring, FakeRing.Node node) implements Stubs.Behavior {
             case "OperationMode" -> "NORMAL";
             case "SchemaVersion" -> "v1";
             case "HintedHandoffEnabled" -> true;
+            case "PaxosVariant", "SkipPaxosRepairOnTopologyChangeKeyspaces" -> node.attributes.getOrDefault(name, "");
             case "RemovalStatus" -> "No token removals in process.";
             case "LiveNodes" ->
                 listAddresses().stream()

@@ -25,6 +25,7 @@ public final class FakeRing {
         public final String address;
         public final String datacenter;
         public final Map<String, String> settings = new HashMap<>(Map.of("hinted_handoff_enabled", "true"));
+        public final Map<String, String> attributes = new HashMap<>(Map.of("PaxosVariant", "v1"));
         public final List<String> connectedRoles = new ArrayList<>();
         public final List<Node> unknownMembers = new ArrayList<>();
         public String rack = "r1";

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.RunId;
 import io.convoy.engine.cassandra.amendment.AmendedRing;
+import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.replan.AmendedRun;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.Replication;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients may have written through the new datacenter, so an amendment must not let a rollback skip the comparison. */
+/** Clients may have written through the new datacenter, so an amendment must not let a rollback skip the last pass. */
 class AmendedRollbackGuardTest {
 
     @ParameterizedTest
@@ -53,7 +54,7 @@ class AmendedRollbackGuardTest {
     }
 
     @Test
-    void anInterruptedCopyAsksForARepairAndThenNeedsNoOverride() {
+    void anInterruptedCopyIsPulledBackUnlessATableWasTruncated() {
         AmendedRing amended = new AmendedRing(
                         AmendedRun.readSamplePlan("demo/orders.yaml"),
                         AmendedRun.readSampleEntry("demo.yaml", yaml -> yaml))
@@ -69,15 +70,21 @@ class AmendedRollbackGuardTest {
         ring.nodes.add(new SimulatedCassandra.Node("127.1.2.1", "dc_new"));
         ring.keyspaces.put("late", Replication.perDatacenter(Map.of("dc_old", 3, "dc_new", 3)));
         ring.nodes.forEach(node -> ring.write("late", node));
-        ReplicaComparisonGuard guard = new ReplicaComparisonGuard(ring, ring.baselines);
+        LastPassGuard guard = new LastPassGuard(ring);
         StepContext context = createContext(run);
         Supplier<Optional<Outcome>> poll =
                 () -> guard.check(run.position.findCurrentStep().orElseThrow(), run.position, context);
 
-        assertThat(poll.get().orElseThrow().toString()).contains("nodetool repair --full late");
-        ring.copyWrites("late", List.of("dc_old", "dc_new"));
-        assertThat(poll.get()).as("the comparison").containsInstanceOf(Outcome.Waiting.class);
-        assertThat(poll.get()).isEmpty();
+        ring.truncatedTables.add("rows");
+        assertThat(poll.get()).isPresent();
+        assertThat(StepObjections.listIn(poll.get().orElseThrow()))
+                .extracting(StepObjection::name)
+                .containsExactly("table:late.rows");
+        assertThat(ring.pulls).isEmpty();
+
+        ring.truncatedTables.clear();
+        TestPasses.pollUntilAllowed(poll);
+        assertThat(ring.writes).allMatch(write -> write.holders.contains("dc_old"));
     }
 
     private static StepContext createContext(AmendedRun run) {
@@ -87,8 +94,8 @@ class AmendedRollbackGuardTest {
                 RunState.Direction.BACK,
                 run.entry,
                 1,
-                Instant.EPOCH,
-                Instant.EPOCH,
+                Instant.EPOCH.plusSeconds(60),
+                Instant.EPOCH.plusSeconds(60),
                 Optional.empty(),
                 run.notes);
     }

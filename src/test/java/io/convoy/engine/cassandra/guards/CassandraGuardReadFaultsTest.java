@@ -6,16 +6,16 @@ import static io.convoy.engine.cassandra.model.TestClusters.perDatacenter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.ReadFaults;
-import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
+import io.convoy.engine.cassandra.baseline.Pass;
 import io.convoy.engine.cassandra.baseline.RepairBaseline;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.FakeCassandraConnections;
 import io.convoy.engine.cassandra.connection.FakeRing;
 import io.convoy.engine.cassandra.model.TestClusters;
-import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
-import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
+import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.CoversGuards;
 import io.convoy.migration.execution.guard.GuardedStep;
@@ -32,7 +32,6 @@ import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +47,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CassandraGuardReadFaultsTest {
 
     private static final Cluster CLUSTER = TestClusters.orders();
-    private static final List<String> IN_SYNC = List.of("COMPLETED", "Previewed data was in sync");
 
     private static final ChangePlan PLAN = new ChangePlan(
             "lab",
@@ -58,26 +56,29 @@ class CassandraGuardReadFaultsTest {
             List.of(),
             List.of(),
             StepDraft.assignIds(List.of(
-                    draft("convert", new SetReplication("shop", perDatacenter(OLD, 3))),
+                    draft("convert", new SetReplication("shop", perDatacenter(OLD, 1))),
                     draft("repair", new RepairKeyspace("shop", List.of(OLD))),
-                    draft("replicate", new SetReplication("shop", perDatacenter(OLD, 3, NEW, 3)))
-                            .undoneBy(new SetReplication("shop", perDatacenter(OLD, 3)), ""),
+                    draft("replicate", new SetReplication("shop", perDatacenter(OLD, 1, NEW, 1)))
+                            .undoneBy(new SetReplication("shop", perDatacenter(OLD, 1)), ""),
                     draft(
                             "verify",
                             new VerifyDatacenter(NEW, OLD, List.of("shop"), Optional.empty(), Optional.empty())),
                     draft("commit", new PointOfNoReturn("")),
-                    draft("withdraw", new SetReplication("shop", perDatacenter(NEW, 3))),
+                    draft("withdraw", new SetReplication("shop", perDatacenter(NEW, 1))),
                     draft("decommission", new DecommissionNode("127.0.1.1", OLD, true)))));
 
     @AutoClose
     private final FakeCassandraConnections connections = new FakeCassandraConnections(CLUSTER);
+
+    private boolean hasLastPassEnded = true;
+    private int polls = 2;
 
     @Test
     @CoversGuards(DatacenterUseGuard.class)
     void noNodeLeavesWhileAKeyspaceHasReplicasInItsDatacenter() {
         assertGuarded(
                 "decommission",
-                ring -> ring.keyspaces.put("shop", perDatacenter(NEW, 3)),
+                ring -> ring.keyspaces.put("shop", perDatacenter(NEW, 1)),
                 ring -> ring.keyspaces.put("late", perDatacenter(OLD, 1)));
     }
 
@@ -116,8 +117,8 @@ class CassandraGuardReadFaultsTest {
     }
 
     @Test
-    @CoversGuards(ReplicaComparisonGuard.class)
-    void replicasStayIfAHintWasLostSinceTheComparison() {
+    @CoversGuards(LastPassGuard.class)
+    void replicasStayIfAHintWasLostSinceTheLastPass() {
         assertGuarded("withdraw", ring -> {}, ring -> ring.oldNode.lostHints++);
     }
 
@@ -126,39 +127,35 @@ class CassandraGuardReadFaultsTest {
         assertGuarded("withdraw", ring -> {}, ring -> ring.oldNode.settings.put("max_hints_size_per_host", "1GiB"));
     }
 
+    /** Updates of counters and views can be missed without a hint. */
     @Test
-    void replicasStayIfACounterWasUpdatedSinceTheComparison() {
-        assertGuarded(
-                "withdraw",
-                ring -> {
-                    ring.hasCounters = true;
-                    ring.repairStatus = IN_SYNC;
-                },
-                ring -> ring.oldNode.writes++);
+    void replicasStayIfAClientHasWrittenSinceTheLastPass() {
+        assertGuarded("withdraw", ring -> {}, ring -> ring.oldNode.writes++);
     }
 
     @Test
-    void replicasStayIfAViewWasUpdatedSinceTheComparison() {
-        assertGuarded("withdraw", ring -> ring.hasView = true, ring -> ring.oldNode.writes++);
-    }
-
-    @Test
-    void replicasStayIfHintsAreLostDuringEveryComparison() {
+    void replicasStayUntilTheLastPassHasEnded() {
+        hasLastPassEnded = false;
+        polls = 4;
         assertGuarded(
                 "withdraw",
-                ring -> ring.repairStatus = IN_SYNC,
-                ring -> ring.betweenPolls = () -> {
-                    ring.oldNode.writes++;
-                    ring.oldNode.lostHints++;
-                });
+                ring -> ring.repairStatus = List.of("COMPLETED"),
+                ring -> ring.repairStatus = List.of("IN_PROGRESS"));
     }
 
     @Test
     void aRollbackKeepsTheNewReplicasIfAHintWasLost() {
         assertThat(isAllowed("replicate", Direction.BACK, ring -> {}, ring -> {}, ReadFaults.none()))
                 .isTrue();
-        ReadFaults.assertNeverAllowed(
-                faults -> isAllowed("replicate", Direction.BACK, ring -> {}, ring -> ring.newNode.lostHints++, faults));
+        ReadFaults.assertNeverAllowed(faults -> isAllowed(
+                "replicate",
+                Direction.BACK,
+                ring -> {},
+                ring -> {
+                    ring.newNode.writes++;
+                    ring.newNode.lostHints++;
+                },
+                faults));
     }
 
     private void assertGuarded(String step, Consumer<FakeRing> safeState, Consumer<FakeRing> danger) {
@@ -168,7 +165,7 @@ class CassandraGuardReadFaultsTest {
         ReadFaults.assertNeverAllowed(faults -> isAllowed(step, Direction.FORWARD, safeState, danger, faults));
     }
 
-    /** Stores the results of a repair and a comparison in the safe state, adds the danger, and polls the guards. */
+    /** Stores the results of a repair and the last pass in the safe state, adds the danger, and polls the guards. */
     private boolean isAllowed(
             String stepName,
             Direction direction,
@@ -176,19 +173,16 @@ class CassandraGuardReadFaultsTest {
             Consumer<FakeRing> danger,
             ReadFaults faults) {
         FakeRing ring = new FakeRing();
+        ring.keyspaces.put("shop", perDatacenter(OLD, 1, NEW, 1));
         safeState.accept(ring);
         GuardedStep step = new GuardedStep(PLAN, CLUSTER, stepName, direction, Duration.ofSeconds(20));
-        ComparisonBaselines baselines = saveBaselines(ring, step.nextContext());
+        saveBaselines(ring, step.nextContext());
         danger.accept(ring);
         // A node that lists no peers hides the other datacenter, so Convoy asks the one that stays.
         FakeRing.Node asked = direction == Direction.FORWARD ? ring.newNode : ring.oldNode;
         connections.reconnect(ring, asked, faults);
-        GuardClusterAccess access = new LiveGuardClusterAccess(
-                connections,
-                new VerifyDatacenterHandler(connections, baselines),
-                new RepairKeyspaceHandler(connections),
-                run -> Integer.MAX_VALUE);
-        for (int poll = 0; poll < 2; poll++) {
+        GuardClusterAccess access = TestPasses.createLiveAccess(connections);
+        for (int poll = 0; poll < polls; poll++) {
             ring.betweenPolls.run();
             if (step.isAllowedWithin(
                     1,
@@ -196,7 +190,7 @@ class CassandraGuardReadFaultsTest {
                             new ConversionGuard(access),
                             new DatacenterUseGuard(access),
                             new HintDeliveryGuard(access),
-                            new ReplicaComparisonGuard(access, baselines),
+                            new LastPassGuard(access),
                             new ReplicationDriftGuard(access)))) {
                 return true;
             }
@@ -204,7 +198,7 @@ class CassandraGuardReadFaultsTest {
         return false;
     }
 
-    private ComparisonBaselines saveBaselines(FakeRing ring, StepContext context) {
+    private void saveBaselines(FakeRing ring, StepContext context) {
         connections.reconnect(ring, ring.oldNode, ReadFaults.none());
         HintLossSnapshot snapshot = NodeHintCounts.takeSnapshot(
                 connections.forCluster(CLUSTER),
@@ -213,9 +207,11 @@ class CassandraGuardReadFaultsTest {
                 connections.executor());
         RepairBaseline.recordStart(context.notes(), "shop", snapshot);
         RepairBaseline.recordCompletion(context.notes(), "shop");
-        ComparisonBaselines baselines = new InMemoryComparisonBaselines();
-        baselines.saveBaseline(CLUSTER.name(), NEW, Set.of("shop"), snapshot);
-        return baselines;
+        LossLog.begin(context.notes(), snapshot, Ring.of(connections.forCluster(CLUSTER)));
+        if (hasLastPassEnded) {
+            TestPasses.recordEnded(
+                    new WriteFlow(OLD, NEW), List.of("shop"), Pass.Reason.CLIENTS_LEFT, Duration.ofMinutes(1), context);
+        }
     }
 
     private static StepDraft draft(String name, Step step) {

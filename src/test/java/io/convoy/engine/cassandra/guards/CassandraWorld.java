@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.guards.SimulatedCassandra.Node;
 import io.convoy.engine.cassandra.guards.SimulatedCassandra.Write;
 import io.convoy.engine.cassandra.model.TestClusters;
@@ -14,6 +15,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.store.JsonStepMemory;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.CassandraStep.DeliverHints;
+import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
 import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
@@ -49,7 +51,6 @@ final class CassandraWorld implements ModelWorld {
             "provision-nodes",
             "verify-settings",
             "check-ownership",
-            "freeze-schema",
             "release-schema",
             "check-consistency",
             "check-empty-datacenter",
@@ -77,6 +78,7 @@ final class CassandraWorld implements ModelWorld {
     private final SimulatedCassandra ring = new SimulatedCassandra();
     private final ChangePlan plan;
     private final Cluster cluster;
+    private int currentStep;
 
     CassandraWorld(Cluster cluster, Topology topology, ChangePlan plan) {
         this.plan = plan;
@@ -104,7 +106,7 @@ final class CassandraWorld implements ModelWorld {
                 new ConversionGuard(ring),
                 new DatacenterUseGuard(ring),
                 new HintDeliveryGuard(ring),
-                new ReplicaComparisonGuard(ring, ring.baselines),
+                new LastPassGuard(ring),
                 new ReplicationDriftGuard(ring));
     }
 
@@ -118,13 +120,20 @@ final class CassandraWorld implements ModelWorld {
 
     @Override
     public void observePosition(Position position) {
+        currentStep = position.step();
         ring.furthestStep = Math.max(ring.furthestStep, position.step());
     }
 
     @Override
     public Outcome pollStep(Step step, StepContext context, JsonStepMemory memory) {
-        if (step instanceof VerifyDatacenter comparison) {
-            return ring.pollComparison(comparison, context);
+        if (step instanceof VerifyDatacenter) {
+            return new PlannedPasses(ring)
+                    .check(new Position(plan, currentStep, context.direction()), context)
+                    .orElseGet(Outcome::done);
+        } else if (step instanceof FreezeSchema) {
+            if (!LossLog.existsIn(context.notes())) {
+                ring.beginLossLog(context.notes(), context.now());
+            }
         } else if (step instanceof RepairKeyspace repair) {
             return ring.pollRepair(repair, context);
         } else if (step instanceof SetReplication change) {

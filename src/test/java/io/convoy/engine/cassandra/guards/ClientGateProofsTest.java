@@ -3,7 +3,8 @@ package io.convoy.engine.cassandra.guards;
 import static io.convoy.engine.cassandra.model.TestClusters.perDatacenter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.Pass;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.guards.SimulatedCassandra.Node;
 import io.convoy.engine.cassandra.guards.SimulatedCassandra.Write;
 import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
@@ -16,6 +17,7 @@ import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
@@ -28,6 +30,7 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.store.JsonNotes;
+import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
@@ -37,12 +40,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks the proofs at the gates of generated plans, on a {@link SimulatedCassandra} that has just been compared. */
+/** Checks the proofs at the gates of generated plans, on a {@link SimulatedCassandra} that has just been copied. */
 class ClientGateProofsTest {
 
     private static final Topology WITH_TRANSACTIONS = SampleTopologyBuilder.healthy()
@@ -76,19 +77,16 @@ class ClientGateProofsTest {
             assertThat(listObjections()).containsExactly("keyspace:late");
 
             ring.keyspaces.put("late", perDatacenter("dc_old", 3, target, 3));
-            assertThat(pollRepeatedly()).asString().contains("Keyspace late", "rows differ");
-
-            ring.copyWrites("late", List.of("dc_old", target));
-            assertThat(pollRepeatedly()).isEmpty();
+            assertThatAPassOpensTheGate("the copy of late");
         }
     }
 
     @Test
-    void aKeyspaceThatWasAlteredBeforeTheGateIsComparedToo() {
+    void aKeyspaceThatWasAlteredBeforeTheGateGetsAPassToo() {
         ring.keyspaces.put("late", perDatacenter("dc_old", 3, target, 3));
         ring.write("late", oldNode);
 
-        assertThat(pollRepeatedly()).asString().contains("rows differ");
+        assertThatAPassOpensTheGate("may be incomplete");
     }
 
     @Test
@@ -103,17 +101,17 @@ class ClientGateProofsTest {
     }
 
     @Test
-    void aPlannedKeyspaceWhoseNewReplicasWereRemovedIsComparedAgain() {
+    void aPlannedKeyspaceWhoseNewReplicasWereRemovedGetsAPass() {
         ring.keyspaces.put("shop", perDatacenter("dc_old", 3));
         ring.write("shop", oldNode);
         assertThat(listObjections()).containsExactly("keyspace:shop");
 
         ring.keyspaces.put("shop", perDatacenter("dc_old", 3, target, 3));
-        assertThat(pollRepeatedly()).asString().contains("rows differ");
+        assertThatAPassOpensTheGate("may be incomplete");
     }
 
     @Test
-    void aDroppedHintClosesTheGateUntilANewComparisonPasses() {
+    void aDroppedHintClosesTheGateUntilAPassHasEnded() {
         assertThat(poll()).isEmpty();
         newNode.isUp = false;
         assertThat(listObjections()).containsExactly("proof:availability");
@@ -121,25 +119,13 @@ class ClientGateProofsTest {
         ring.write("shop", oldNode);
         oldNode.abandonedHints.put(newNode.peer.address(), 1L);
         newNode.isUp = true;
-        assertThat(pollRepeatedly()).asString().contains("Hints were dropped", "rows differ");
-
-        ring.copyWrites("shop", List.of("dc_old", target));
-        assertThat(pollRepeatedly()).isEmpty();
+        assertThatAPassOpensTheGate("hints were dropped");
     }
 
     @Test
     void noApplicationReturnsToAnOldDatacenterThatIsDownOrLacksWrites() {
-        MissedWritesProof proof = new MissedWritesProof(ring, ring.baselines);
-        StepContext context = new StepContext(
-                StepDriver.RUN,
-                StepDriver.STEP,
-                Direction.FORWARD,
-                TestClusters.orders(),
-                1,
-                now,
-                now,
-                Optional.empty(),
-                notes);
+        MissedWritesProof proof = new MissedWritesProof(ring);
+        StepContext context = createContext();
         assertThat(poll()).isEmpty();
         assertThat(proof.findReturnObstacle(position, context)).isEmpty();
 
@@ -154,34 +140,34 @@ class ClientGateProofsTest {
 
         missed.hintedFor.clear();
         newNode.abandonedHints.put(oldNode.peer.address(), 1L);
-        assertThat(poll()).asString().contains("Hints were dropped");
+        assertThat(proof.findReturnObstacle(position, context)).asString().contains("Hints were dropped");
     }
 
     @Test
-    void aSmallClusterIsComparedAfterARestartThatMayHaveLostHints() {
+    void aSmallClusterGetsAPassAfterARestartThatMayHaveLostHints() {
         assertThat(poll()).isEmpty();
         ring.write("shop", oldNode);
         oldNode.restart();
 
-        assertThat(pollRepeatedly()).asString().contains("A node of dc_old was restarted", "rows differ");
+        assertThatAPassOpensTheGate("a node of dc_old was restarted");
     }
 
     @Test
-    void aLargeClusterIsComparedAfterTheLossOfAnOldNode() {
-        makeTheClusterLarge();
+    void aLargeClusterGetsAPassAfterTheLossOfAnOldNode() {
+        ring.bytesPerNode = 100L << 30;
         ring.write("shop", oldNode);
         assertThat(poll()).isEmpty();
         ring.nodes.remove(oldNode);
 
-        assertThat(pollRepeatedly()).asString().contains("lost with its hints", "rows differ");
+        assertThatAPassOpensTheGate("lost or replaced");
     }
 
     @Test
-    void aRunOfAnEarlierReleaseIsComparedAfterAnyChangeSinceItsBaseline() {
+    void aRunOfAnEarlierReleaseGetsAPass() {
+        notes = JsonNotes.empty();
         ring.write("shop", oldNode);
-        newNode.restart();
 
-        assertThat(pollRepeatedly()).asString().contains("kept no record", "rows differ");
+        assertThatAPassOpensTheGate("has no record");
     }
 
     @Test
@@ -201,25 +187,45 @@ class ClientGateProofsTest {
     @Test
     void aRestartDoesNotHideTheHintsThatAnotherNodeHasDropped() {
         oldNode.abandonedHints.put(newNode.peer.address(), 9L);
-        assertThat(pollRepeatedly()).isEmpty();
+        TestPasses.pollUntilAllowed(this::poll);
 
         oldNode.restart();
         Node peer = ring.listNodes("dc_old").get(1);
         ring.write("shop", peer);
         peer.abandonedHints.put(newNode.peer.address(), 1L);
 
-        assertThat(pollRepeatedly()).asString().contains("Hints were dropped", "rows differ");
+        assertThatAPassOpensTheGate("hints were dropped");
     }
 
     @Test
-    void theRestartOfAWholeDatacenterDuringTheComparisonKeepsTheGateClosed() {
+    void theRestartOfAWholeDatacenterDuringEveryPassKeepsTheGateOfAnEarlierPlanClosed() {
+        reach(
+                PlanSerializer.fromYaml(PlanSerializer.toYaml(position.plan()).replaceAll(" *passBudget: .*\\n", "")),
+                "cutover",
+                Direction.FORWARD);
         makeTheClusterLarge();
-        for (int restart = 0; restart < 5; restart++) {
+        for (int restart = 0; restart < 20; restart++) {
+            ring.write("shop", oldNode);
             ring.listNodes("dc_old").forEach(Node::restart);
             assertThat(poll()).isPresent();
         }
 
-        assertThat(pollRepeatedly()).isEmpty();
+        assertThatAPassOpensTheGate("convoy waive orders proof:missed-writes");
+    }
+
+    @Test
+    void withoutTimeForAnotherPassTheQuestionNamesWhatHasHappened() {
+        makeTheClusterLarge();
+        ring.listNodes("dc_old").forEach(Node::restart);
+
+        assertThat(poll()).isEmpty();
+        assertThat(GateBriefing.find(notes, createContext().step()))
+                .asString()
+                .contains("nodes of dc_old may have been down together");
+
+        oldNode.abandonedHints.put(newNode.peer.address(), 1L);
+        assertThatAPassOpensTheGate("after a counted loss");
+        assertThat(GateBriefing.find(notes, createContext().step())).isEmpty();
     }
 
     @Test
@@ -264,7 +270,6 @@ class ClientGateProofsTest {
 
     @Test
     void aFreshHintIsAwaitedAfterAnotherNodesRestartAndMissedIfItNeverArrives() {
-        makeTheClusterLarge();
         Node peer = ring.listNodes("dc_old").get(1);
         peer.hintsWritten = 1;
         peer.hintsDelivered = 1;
@@ -275,46 +280,43 @@ class ClientGateProofsTest {
         oldNode.hintsWritten++;
 
         assertThat(poll()).asString().contains("still wait as hints");
-        assertThat(pollAfterAMinuteOfHints(0, 0)).asString().contains("never delivered");
+        assertThatAPassOpensTheGate("never delivered");
     }
 
     @Test
-    void theHintsForADepartedNodeCostALargeClusterNoComparison() {
-        Node departing = addNodeElsewhere();
-        removeWithHints(departing, 5);
-        // A comparison would find this write.
-        ring.write("shop", oldNode);
+    void theHintsForADepartedNodeCostALargeClusterNoPass() {
+        makeTheClusterLarge();
+        removeWithHints(addNodeElsewhere(), 5);
 
-        assertThat(pollRepeatedly()).isEmpty();
+        TestPasses.pollUntilAllowed(this::poll);
+        assertThat(ring.pulls).isEmpty();
     }
 
     @Test
     void aHintThatVanishesWhileANodeIsReplacedIsNotWrittenOff() {
-        makeTheClusterLarge();
-        oldNode.hintsWritten++;
+        writeHint().hintedFor.clear();
         removeWithHints(newNode, 5);
         ring.nodes.add(new Node("127.0.9.2", target));
 
-        assertThat(poll()).asString().contains("added or replaced");
-        assertThat(Stream.generate(this::poll).limit(5).toList()).asString().contains("never delivered");
+        assertThatAPassOpensTheGate("lost or replaced", "never delivered");
     }
 
     @Test
     void theHintsThatADepartedNodeHadReceivedExcuseNoEarlierLoss() {
         Node departing = addNodeElsewhere();
-        oldNode.hintsForAbsentNodes.put(departing.peer.address(), 100L);
+
         writeHint().hintedFor.clear();
         pollAfterAMinuteOfHints(100, 100);
         removeWithHints(departing, 5);
 
-        assertThat(pollRepeatedly()).asString().contains("never delivered", "rows differ");
+        assertThatAPassOpensTheGate("never delivered");
     }
 
     @Test
-    void aHintThatVanishesLeadsToAComparison() {
+    void aHintThatVanishesLeadsToAPass() {
         writeHint().hintedFor.clear();
 
-        assertThat(pollRepeatedly()).asString().contains("never delivered", "rows differ");
+        assertThatAPassOpensTheGate("never delivered");
     }
 
     @Test
@@ -335,8 +337,9 @@ class ClientGateProofsTest {
     }
 
     @Test
-    void aRollbackNeedsOnlyTheOldDatacenterAndItsKeyspaces() {
+    void aRollbackNeedsOnlyTheOldDatacenterAndItsKeyspacesOnceMissedWritesAreAccepted() {
         reach(position.plan(), "cutover", Direction.BACK);
+        Waiver.save(notes, new Waiver(StepObjection.waivable("proof", "missed-writes", ""), "urgent", "ann", now));
         ring.keyspaces.put("late", perDatacenter("dc_old", 3, target, 3));
         ring.listNodes(target).forEach(node -> node.isUp = false);
         oldNode.isUp = false;
@@ -411,23 +414,20 @@ class ClientGateProofsTest {
         oldNode = ring.nodes.get(0);
         newNode = ring.nodes.get(1);
         comparison.keyspaces().forEach(name -> ring.keyspaces.put(name, perDatacenter("dc_old", 3, target, 3)));
-        ring.baselines.saveBaseline(
-                TestClusters.orders().name(),
-                target,
-                Set.copyOf(comparison.keyspaces()),
-                ring.readHintLossSnapshot(
-                        TestClusters.orders(),
-                        ring.nodes.stream().map(node -> node.peer.address()).toList(),
-                        now));
+        ring.beginLossLog(notes, now);
     }
 
     private void makeTheClusterLarge() {
         assertThat(poll()).isEmpty();
-        UnprovenRanges.find(notes).orElseThrow().estimatePassOnce(() -> Duration.ofDays(3));
+        TestPasses.recordEnded(
+                new WriteFlow("dc_old", target),
+                ring.keyspaces.keySet(),
+                Pass.Reason.FIRST,
+                Duration.ofDays(3),
+                createContext());
     }
 
     private Node addNodeElsewhere() {
-        makeTheClusterLarge();
         Node node = new Node("127.0.9.1", "analytics");
         ring.nodes.add(node);
         assertThat(poll()).isEmpty();
@@ -436,7 +436,7 @@ class ClientGateProofsTest {
 
     private void removeWithHints(Node node, long hints) {
         oldNode.hintsWritten += hints;
-        oldNode.hintsForAbsentNodes.merge(node.peer.address(), hints, Long::sum);
+
         ring.nodes.remove(node);
     }
 
@@ -471,16 +471,7 @@ class ClientGateProofsTest {
                 return Optional.of(result);
             }
         }));
-        StepContext context = new StepContext(
-                StepDriver.RUN,
-                StepDriver.STEP,
-                Direction.FORWARD,
-                TestClusters.orders(),
-                1,
-                now,
-                now,
-                Optional.empty(),
-                notes);
+        StepContext context = createContext();
         Attempt attempt = Attempt.begin(StepDriver.STEP, Direction.FORWARD, 1, 0, now);
         for (int poll = 0; poll < polls; poll++) {
             Outcome.NeedsOperator closed = (Outcome.NeedsOperator)
@@ -496,34 +487,30 @@ class ClientGateProofsTest {
                 .toList();
     }
 
-    /** Polls often enough for any comparison to end, and returns the last result. */
-    private Optional<Outcome> pollRepeatedly() {
-        for (int polls = 0; polls < 5; polls++) {
-            poll();
-        }
-        return poll();
+    private void assertThatAPassOpensTheGate(String... reasons) {
+        assertThat(TestPasses.pollUntilAllowed(this::poll)).asString().contains(reasons);
+        assertThat(ring.writes).allMatch(write -> write.holders.contains(target));
+    }
+
+    private StepContext createContext() {
+        return new StepContext(
+                StepDriver.RUN,
+                position.plan().steps().get(position.step()).id(),
+                position.direction(),
+                TestClusters.orders(),
+                1,
+                now,
+                now,
+                Optional.empty(),
+                notes);
     }
 
     /** Returns why the gate is closed a minute later, or empty if it is open. */
     private Optional<Outcome> poll() {
         now = now.plus(Duration.ofMinutes(1));
         PlannedStep gate = position.plan().steps().get(position.step());
-        return new ClientGates(List.of(
-                        new MissedWritesProof(ring, ring.baselines),
-                        new KeyspaceCopyProof(ring),
-                        new AvailabilityProof(ring)))
-                .check(
-                        position,
-                        new StepContext(
-                                StepDriver.RUN,
-                                gate.id(),
-                                position.direction(),
-                                TestClusters.orders(),
-                                1,
-                                now,
-                                now,
-                                Optional.empty(),
-                                notes),
-                        Attempt.begin(gate.id(), position.direction(), 1, 0, now));
+        return new ClientGates(
+                        List.of(new MissedWritesProof(ring), new KeyspaceCopyProof(ring), new AvailabilityProof(ring)))
+                .check(position, createContext(), Attempt.begin(gate.id(), position.direction(), 1, 0, now));
     }
 }

@@ -6,31 +6,26 @@ import static org.awaitility.Awaitility.await;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.common.base.StepId;
-import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
-import io.convoy.engine.cassandra.baseline.GossipedShutdowns;
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
+import io.convoy.engine.cassandra.baseline.Pass;
+import io.convoy.engine.cassandra.baseline.PassLog;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.StorageService;
-import io.convoy.engine.cassandra.connection.UnreachableException;
+import io.convoy.engine.cassandra.guards.KeyspaceMove.Phase;
 import io.convoy.engine.cassandra.model.Cql;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
+import io.convoy.engine.cassandra.rebuild.TableReset;
 import io.convoy.engine.cassandra.ring.SchemaReader;
-import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
-import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.lab.cassandraclients.TestJmx;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.migration.execution.guard.ClientGateProof;
-import io.convoy.migration.execution.guard.ClientGates;
-import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
-import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
-import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.run.StepHandler;
@@ -39,20 +34,20 @@ import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
-import io.convoy.migration.plan.model.GeneralStep.Gate;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.Replication;
 import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Scenarios that exercise the deletion guards on two real datacenters of one node each. */
+/** Scenarios that exercise passes and deletion guards on two real datacenters of one node each. */
 public final class GuardScenarios {
 
     private static final String OLD = "dc_old";
@@ -65,12 +60,6 @@ public final class GuardScenarios {
     private final String oldNode;
     private final String newNode;
     private final StepHandler<SetReplication, ?> replicationHandler;
-    private final FastClock clock = new FastClock();
-    private final StepDriver driver;
-    private final VerifyDatacenterHandler comparisonHandler;
-    private final DeletionGuard[] guards;
-    private final GuardClusterAccess clusterAccess;
-    private final ComparisonBaselines baselines = new InMemoryComparisonBaselines();
 
     public GuardScenarios(
             CassandraRig rig, LabCluster source, LabCluster target, StepHandler<SetReplication, ?> replicationHandler) {
@@ -79,45 +68,29 @@ public final class GuardScenarios {
         this.oldNode = source.addresses().get(0);
         this.newNode = target.addresses().get(0);
         this.replicationHandler = replicationHandler;
-        this.driver = new StepDriver(
-                rig.cluster(),
-                new StepDriver.PollLimits(Duration.ofMinutes(3), Duration.ofMillis(300)),
-                UnreachableException.class::isInstance);
-        this.comparisonHandler = new VerifyDatacenterHandler(rig.connections(), baselines);
-        this.clusterAccess = new LiveGuardClusterAccess(
-                rig.connections(),
-                comparisonHandler,
-                new RepairKeyspaceHandler(rig.connections()),
-                run -> Integer.MAX_VALUE);
-        this.guards = new DeletionGuard[] {
-            new ConversionGuard(clusterAccess),
-            new DatacenterUseGuard(clusterAccess),
-            new HintDeliveryGuard(clusterAccess),
-            new ReplicaComparisonGuard(clusterAccess, baselines),
-            new ReplicationDriftGuard(clusterAccess)
-        };
     }
 
     /**
-     * Checks that a counter update missed after the comparison stops the withdrawal. The counter's table has COMPACT
+     * Checks that a counter update missed after the sample arrives before the withdrawal. The counter's table has COMPACT
      * STORAGE and no clustering column, so its hidden columns must not be selected.
      */
-    public void missACounterUpdateAfterTheComparison() {
+    public void missACounterUpdateAfterTheSample() {
         changeSchema("CREATE KEYSPACE tallies" + REPLICATION_CLAUSE);
         changeSchema("CREATE TABLE tallies.t (id int PRIMARY KEY, \"C0\" counter) WITH COMPACT STORAGE");
         executeWrite(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
-        assertThat(driver.completeStep(clock.wrap(comparisonHandler), comparisonStep("tallies", false)))
-                .anyMatch(line -> line.contains("1 rows of tallies are equal"));
+        KeyspaceMove move = beginMove("tallies");
+        assertThat(move.complete(Phase.SAMPLE))
+                .singleElement()
+                .asString()
+                .contains("1 row of tallies", "None differed");
         // Writing while the new datacenter is no replica imitates a dropped update: there is no hint, no counter change
         // and no restart.
-        driver.completeStep(replicationHandler, new SetReplication("tallies", BOTH_DATACENTERS.withoutDatacenter(NEW)));
+        rig.completeStep(replicationHandler, new SetReplication("tallies", BOTH_DATACENTERS.withoutDatacenter(NEW)));
         executeWrite(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
-        driver.completeStep(replicationHandler, new SetReplication("tallies", BOTH_DATACENTERS));
+        rig.completeStep(replicationHandler, new SetReplication("tallies", BOTH_DATACENTERS));
 
-        Position withdrawal = new Position(buildPlan("tallies"), 3, Direction.FORWARD);
-        pollUntil(withdrawal, Outcome.Done.class::isInstance);
+        move.withdrawOldReplicas(replicationHandler);
         assertThat(readReplication("tallies")).isEqualTo(BOTH_DATACENTERS.withoutDatacenter(OLD));
-        assertThat(driver.notes().listMeasurements().toString()).contains("Table tallies.t, at token");
         assertThat(rig.clusterConnections()
                         .cqlNode(newNode)
                         .queryRows("SELECT \"C0\" FROM tallies.t")
@@ -129,8 +102,15 @@ public final class GuardScenarios {
     public void createAKeyspaceThatNoStepMoves() {
         changeSchema("CREATE KEYSPACE sudden WITH replication = "
                 + Cql.formatReplication(BOTH_DATACENTERS.withoutDatacenter(NEW)));
+        KeyspaceMove move = beginMove("busy");
+        ChangePlan plan = buildPlan(
+                new SetReplication("busy", BOTH_DATACENTERS),
+                new VerifyDatacenter(NEW, OLD, List.of("busy")),
+                new PointOfNoReturn(""),
+                new SetReplication("busy", BOTH_DATACENTERS.withoutDatacenter(OLD)),
+                new DecommissionNode(oldNode, OLD, true));
         for (int index : List.of(2, 4)) {
-            Position position = new Position(buildPlan("busy"), index, Direction.FORWARD);
+            Position position = new Position(plan, index, Direction.FORWARD);
             StepContext context = new StepContext(
                     StepDriver.RUN,
                     new StepId("step"),
@@ -140,9 +120,9 @@ public final class GuardScenarios {
                     Instant.now(),
                     Instant.now(),
                     Optional.empty(),
-                    driver.notes());
+                    move.driver().notes());
 
-            Outcome outcome = new DeletionGuards(List.of(guards))
+            Outcome outcome = new DeletionGuards(move.listGuards())
                     .check(position.currentSteps().get(0), position, context)
                     .orElseThrow();
 
@@ -152,7 +132,7 @@ public final class GuardScenarios {
                     .isEqualTo(index == 4);
         }
         // An older plan may still name a datacenter that no longer exists.
-        driver.completeStep(
+        rig.completeStep(
                 replicationHandler, new SetReplication("sudden", BOTH_DATACENTERS.withReplicas("analytics", 1)));
         assertThat(readReplication("sudden")).isEqualTo(BOTH_DATACENTERS);
     }
@@ -167,238 +147,221 @@ public final class GuardScenarios {
         IntStream.range(0, 50)
                 .forEach(id ->
                         executeWrite(oldNode, "INSERT INTO legacy.t (id) VALUES (" + id + ")", ConsistencyLevel.ALL));
-        driver.completeStep(
+        rig.completeStep(
                 replicationHandler,
                 new SetReplication("legacy", new Replication(Replication.SIMPLE, Map.of("replication_factor", 2))));
         assertThat(rig.readLocalIds("legacy.t", oldNode)).hasSizeLessThan(50);
         ChangePlan plan = buildPlan(
-                draft(new SetReplication("legacy", BOTH_DATACENTERS.withoutDatacenter(NEW))),
-                draft(new RepairKeyspace("legacy", List.of(OLD, NEW))));
+                new SetReplication("legacy", BOTH_DATACENTERS.withoutDatacenter(NEW)),
+                new RepairKeyspace("legacy", List.of(OLD, NEW)));
 
-        pollUntil(new Position(plan, 0, Direction.FORWARD), Outcome.Done.class::isInstance);
+        beginMove("busy")
+                .pollGuarded(
+                        replicationHandler, new Position(plan, 0, Direction.FORWARD), Outcome.Done.class::isInstance);
 
         assertThat(rig.readIds("legacy.t", oldNode, ConsistencyLevel.ALL)).hasSize(50);
     }
 
     /**
-     * Checks that an undelivered hint stops the rollback. No node is restarted and no hint is counted as lost, but
+     * Checks that a rollback pulls the write of an undelivered hint. No node is restarted and no hint is counted as lost, but
      * Cassandra does not list the hint.
      */
     public void pauseTheDeliveryOfAHint() {
-        createComparedKeyspace("carts");
-        Position undo = new Position(buildPlan("carts"), 0, Direction.BACK);
+        KeyspaceMove move = createSampledKeyspace("carts");
+        Position undo = move.locate(Phase.REPLICATE, Direction.BACK);
         invokeOperation(newNode, "hints:type=HintsService", "pauseDispatch");
         invokeOperation(oldNode, "db:type=StorageService", "stopGossiping");
-        awaitOldNode(false);
+        awaitGossip(newNode, oldNode, false);
         executeWrite(newNode, "INSERT INTO carts.t (id) VALUES (1)", ConsistencyLevel.LOCAL_QUORUM);
         invokeOperation(oldNode, "db:type=StorageService", "startGossiping");
-        awaitOldNode(true);
+        awaitGossip(newNode, oldNode, true);
 
         try {
-            assertThat(pollUntil(undo, GuardScenarios::hasStopped).toString())
-                    .contains("keyspace:carts@dc_new", "1 row of carts.t");
+            assertThat(readIds("carts.t", oldNode)).isEmpty();
+            move.pollGuarded(replicationHandler, undo, Outcome.Done.class::isInstance);
+            assertThat(readIds("carts.t", oldNode)).containsExactly(1);
         } finally {
             invokeOperation(newNode, "hints:type=HintsService", "resumeDispatch");
         }
 
-        pollUntil(undo, Outcome.Done.class::isInstance);
-        assertThat(rig.readIds("carts.t", oldNode, ConsistencyLevel.LOCAL_QUORUM))
-                .containsExactly(1);
-        await("a delivered hint is counted")
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> NodeHintCounts.takeSnapshot(
-                                        rig.clusterConnections(),
-                                        List.of(newNode),
-                                        Instant.now(),
-                                        rig.connections().executor())
-                                .undelivered()
-                                .orElseThrow()
-                                .getOrDefault(NEW, 1L)
-                        <= 0);
+        await("a delivered hint is counted").atMost(Duration.ofMinutes(1)).until(() -> NodeHintCounts.takeSnapshot(
+                        rig.clusterConnections(),
+                        List.of(newNode),
+                        Instant.now(),
+                        rig.connections().executor())
+                .nodes()
+                .orElseThrow()
+                .values()
+                .stream()
+                .anyMatch(node -> node.undelivered() <= 0));
     }
 
-    private void awaitOldNode(boolean isUp) {
+    /** A row that only the new node has stands for a missed deletion whose tombstone is purged. */
+    public void outlastTheGracePeriodOfOneTable() {
+        changeSchema("CREATE KEYSPACE expiring WITH replication = "
+                + Cql.formatReplication(BOTH_DATACENTERS.withoutDatacenter(OLD)));
+        changeSchema("CREATE TABLE expiring.brief (id int PRIMARY KEY) WITH gc_grace_seconds = 3600");
+        changeSchema("CREATE TABLE expiring.lasting (id int PRIMARY KEY)");
+        IntConsumer insert = id -> List.of("brief", "lasting")
+                .forEach(table -> executeWrite(
+                        oldNode, "INSERT INTO expiring." + table + " (id) VALUES (" + id + ")", ConsistencyLevel.ALL));
+        insert.accept(1);
+        changeSchema("ALTER KEYSPACE expiring" + REPLICATION_CLAUSE);
+        insert.accept(2);
+        KeyspaceMove move = beginMove("expiring");
+        writeAfterTheHintWindow("INSERT INTO expiring.lasting (id) VALUES (3)");
+
+        move.pollUntil(
+                Phase.CATCH_UP,
+                outcome -> hasStopped(outcome)
+                        || !TableReset.listTimes(move.driver().notes(), NEW).isEmpty());
+
+        assertThat(readIds("expiring.brief", newNode)).isEmpty();
+        assertThat(readIds("expiring.lasting", newNode)).containsOnly(1, 2);
+
+        move.complete(Phase.CATCH_UP);
+
+        assertThat(readIds("expiring.brief", newNode)).containsOnly(2);
+        assertThat(readIds("expiring.lasting", newNode)).containsOnly(1, 2, 3);
+        assertThat(readIds("expiring.brief", oldNode)).containsOnly(2);
+        assertThat(readIds("expiring.lasting", oldNode)).containsOnly(2, 3);
+    }
+
+    /** Convoy takes the dropped hint for an outage of the default window, which is three hours. */
+    private void writeAfterTheHintWindow(String statement) {
+        TestJmx.invokeOperation(newNode, "stopGossiping");
+        try {
+            awaitGossip(oldNode, newNode, false);
+            TestJmx.setAttribute(oldNode, "StorageProxy", "MaxHintWindow", 1);
+            executeWrite(oldNode, statement, ConsistencyLevel.LOCAL_QUORUM);
+        } finally {
+            TestJmx.setAttribute(oldNode, "StorageProxy", "MaxHintWindow", (int)
+                    Duration.ofHours(3).toMillis());
+            TestJmx.invokeOperation(newNode, "startGossiping");
+        }
+        awaitGossip(oldNode, newNode, true);
+    }
+
+    private void awaitGossip(String observer, String node, boolean isUp) {
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> rig.clusterConnections()
-                                .storageService(newNode)
+                                .storageService(observer)
                                 .liveNodes()
-                                .contains(oldNode)
+                                .contains(node)
                         == isUp);
     }
 
-    private void createComparedKeyspace(String keyspace) {
+    private KeyspaceMove createSampledKeyspace(String keyspace) {
         changeSchema("CREATE KEYSPACE " + keyspace + REPLICATION_CLAUSE);
         changeSchema("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
-        driver.completeStep(clock.wrap(comparisonHandler), comparisonStep(keyspace, false));
+        KeyspaceMove move = beginMove(keyspace);
+        move.complete(Phase.SAMPLE);
+        return move;
+    }
+
+    private KeyspaceMove beginMove(String keyspace) {
+        return KeyspaceMove.beginWithoutWriters(rig, new VerifyDatacenter(NEW, OLD, List.of(keyspace)));
     }
 
     /**
-     * Checks that a rollback waits for a repair. The old node is down while a client writes to the new one, which
+     * Checks that a rollback waits for a pass. The old node is down while a client writes to the new one, which
      * stores no hint.
      */
     public void rollBackAfterTheOldNodeMissedWrites() {
-        createComparedKeyspace("shop");
-        Position undo = new Position(buildPlan("shop"), 0, Direction.BACK);
-        ClientGateProof missedWrites = new MissedWritesProof(clusterAccess, baselines);
-        assertThat(pollCutover(missedWrites, "shop", outcome -> true)).isInstanceOf(Outcome.Done.class);
+        KeyspaceMove move = createSampledKeyspace("shop");
+        Position undo = move.locate(Phase.REPLICATE, Direction.BACK);
+        move.awaitOpenGate();
         TestJmx.flushSchema(oldNode);
-        stopOldNodeCleanly();
+        source.nodes().get(0).stop();
+        awaitGossip(newNode, oldNode, false);
         TestJmx.setAttribute(newNode, "StorageProxy", "HintedHandoffEnabled", false);
         executeWrite(newNode, "INSERT INTO shop.t (id) VALUES (2)", ConsistencyLevel.LOCAL_QUORUM);
         TestJmx.setAttribute(newNode, "StorageProxy", "HintedHandoffEnabled", true);
 
-        assertThat(listObjectionNames(pollUntil(undo, GuardScenarios::hasStopped)))
-                .containsExactly("keyspace:shop@dc_new");
-        assertThat(listObjectionNames(
-                        pollUntil(new Position(undo.plan(), 3, Direction.FORWARD), GuardScenarios::hasStopped)))
+        assertThat(listObjectionNames(move.pollGuarded(
+                        replicationHandler,
+                        move.locate(Phase.WITHDRAWAL, Direction.FORWARD),
+                        GuardScenarios::hasStopped)))
                 .containsExactly("node:" + oldNode);
-        assertThat(driver.pollUntil(
+        assertThat(move.driver()
+                        .pollUntil(
                                 replicationHandler,
                                 new SetReplication("shop", BOTH_DATACENTERS.withoutDatacenter(OLD)),
                                 GuardScenarios::hasStopped)
                         .toString())
                 .as("a node that was shut down cleanly")
                 .contains("Start " + oldNode, "nodetool removenode");
+        assertThat(listObjectionNames(move.pollGuarded(replicationHandler, undo, GuardScenarios::hasStopped)))
+                .containsExactly("keyspace:shop@dc_new");
 
         source.startNode(source.nodes().get(0));
-        awaitOldNode(true);
-        assertThat(listObjectionNames(
-                        pollUntil(undo, outcome -> outcome.toString().contains("1 row of shop.t"))))
-                .containsExactly("keyspace:shop@dc_new");
+        awaitGossip(newNode, oldNode, true);
+        move.pollGuarded(
+                replicationHandler, undo, outcome -> !listPasses(move, NEW, OLD).isEmpty());
         assertThat(readReplication("shop")).isEqualTo(BOTH_DATACENTERS);
-        assertThat(pollCutover(
-                        missedWrites,
-                        "shop",
-                        outcome -> outcome instanceof Outcome.Done
-                                || outcome.toString().contains("1 row of shop.t")))
-                .as("a cutover on the comparison from before the outage")
-                .isInstanceOf(Outcome.NeedsOperator.class);
+        assertThat(readIds("shop.t", oldNode)).isEmpty();
 
-        driver.completeStep(
-                new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("shop", List.of(OLD, NEW)));
-        pollCutover(missedWrites, "shop", Outcome.Done.class::isInstance);
-        pollUntil(undo, Outcome.Done.class::isInstance);
+        move.pollGuarded(replicationHandler, undo, Outcome.Done.class::isInstance);
         assertThat(readReplication("shop")).isEqualTo(BOTH_DATACENTERS.withoutDatacenter(NEW));
         assertThat(rig.readIds("shop.t", oldNode, ConsistencyLevel.LOCAL_QUORUM))
                 .containsExactly(2);
     }
 
     /**
-     * Checks that the cutover waits for a keyspace that the plan does not know, also after it has been altered and
-     * before it has been repaired.
+     * Checks that the cutover waits for a keyspace that the plan does not know, and fills it once it has been altered.
      */
     public void fillAKeyspaceThatWasCreatedDuringTheRebuild() {
+        KeyspaceMove move = beginMove("busy");
         SchemaReader.readReplications(rig.clusterConnections().connectToAnyNode())
                 .keySet()
                 .forEach(keyspace -> Waiver.save(
-                        driver.notes(),
+                        move.driver().notes(),
                         new Waiver(
                                 StepObjection.waivable("keyspace", keyspace, ""),
                                 "of another scenario",
                                 "test",
                                 Instant.now())));
-        ClientGateProof proof = new KeyspaceCopyProof(clusterAccess);
+        ClientGateProof proof = new KeyspaceCopyProof(move.clusterAccess());
         changeSchema("CREATE KEYSPACE late WITH replication = "
                 + Cql.formatReplication(BOTH_DATACENTERS.withoutDatacenter(NEW)));
         changeSchema("CREATE TABLE late.t (id int PRIMARY KEY)");
         executeWrite(oldNode, "INSERT INTO late.t (id) VALUES (1)", ConsistencyLevel.ALL);
-        assertThat(listObjectionNames(pollCutover(proof, "busy", GuardScenarios::hasStopped)))
+        assertThat(listObjectionNames(move.pollGate(proof, GuardScenarios::hasStopped)))
                 .containsExactly("keyspace:late");
 
         changeSchema("ALTER KEYSPACE late" + REPLICATION_CLAUSE);
-        assertThat(pollCutover(proof, "busy", GuardScenarios::hasStopped).toString())
-                .contains("1 row of late.t");
+        assertThat(readIds("late.t", newNode)).isEmpty();
 
-        driver.completeStep(
-                new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("late", List.of(OLD, NEW)));
-        pollCutover(proof, "busy", Outcome.Done.class::isInstance);
+        move.pollGate(proof, Outcome.Done.class::isInstance);
         assertThat(rig.readIds("late.t", newNode, ConsistencyLevel.LOCAL_QUORUM))
                 .containsExactly(1);
     }
 
-    /** Also checks the gossip status by which Convoy tells a restart from a crash. */
-    private void stopOldNodeCleanly() {
-        String hostId = rig.clusterConnections().storageService(oldNode).hostId();
-        Instant startedAt = Instant.ofEpochMilli((Long) rig.clusterConnections()
-                .jmxNode(oldNode)
-                .call(beans -> beans.getAttribute(StorageService.toObjectName("java.lang:type=Runtime"), "StartTime")));
-        Instant answeredAt = Instant.now();
-        assertThat(GossipedShutdowns.findGeneration(rig.clusterConnections().jmxNode(newNode), hostId))
-                .isEmpty();
+    public void moveAnUndisturbedKeyspace() {
+        KeyspaceMove move = createSampledKeyspace("calm");
 
-        source.nodes().get(0).stop();
-        awaitOldNode(false);
+        move.complete(Phase.CATCH_UP);
+        move.awaitOpenGate();
+        move.complete(Phase.LAST_PASS);
+        move.withdrawOldReplicas(replicationHandler);
 
-        assertThat(GossipedShutdowns.findGeneration(rig.clusterConnections().jmxNode(newNode), hostId))
-                .hasValueSatisfying(generation -> assertThat(generation).isBetween(startedAt, answeredAt));
+        assertThat(listPasses(move, OLD, NEW)).extracting(Pass::reason).containsExactly(Pass.Reason.CLIENTS_LEFT);
+        assertThat(move.driver().notes().listMeasurements().toString())
+                .contains("The last pass began", "Hints on dc_old");
     }
 
-    /** Polls a cutover gate that is done as soon as the proof holds. */
-    private Outcome pollCutover(ClientGateProof proof, String plannedKeyspace, Predicate<Outcome> condition) {
-        Gate gate = new Gate("Moved?");
-        Position position = new Position(
-                buildPlan(draft(gate), draft(comparisonStep(plannedKeyspace, true))), 0, Direction.FORWARD);
-        StatelessHandler<Gate> handler = new StatelessHandler<>() {
-            @Override
-            public Class<Gate> stepType() {
-                return Gate.class;
-            }
-
-            @Override
-            public Outcome advance(Gate step, StepContext context) {
-                return new ClientGates(List.of(proof))
-                        .check(position, context, Attempt.begin(context.step(), Direction.FORWARD, 1, 0, context.now()))
-                        .orElseGet(Outcome::done);
-            }
-        };
-        return driver.pollUntil(clock.wrap(handler), gate, condition);
+    private static List<Pass> listPasses(KeyspaceMove move, String origin, String destination) {
+        return PassLog.load(move.driver().notes(), new WriteFlow(origin, destination))
+                .passes();
     }
 
-    public void withdrawAnUnchangedKeyspace() {
-        createComparedKeyspace("calm");
-
-        pollUntil(new Position(buildPlan("calm"), 3, Direction.FORWARD), Outcome.Done.class::isInstance);
-
-        assertThat(driver.notes().listMeasurements().toString())
-                .contains("still holds by the marks", "Hints on dc_old")
-                .doesNotContain("Compared again");
+    private ChangePlan buildPlan(Step... steps) {
+        return KeyspaceMove.buildPlan(
+                rig, Stream.of(steps).map(KeyspaceMove::draft).toList());
     }
 
-    private Outcome pollUntil(Position position, Predicate<Outcome> condition) {
-        List<Step> steps = position.currentSteps();
-        return driver.pollUntil(
-                clock.wrap(StepDriver.withGuards(replicationHandler, position, guards)),
-                (SetReplication) steps.get(steps.size() - 1),
-                condition);
-    }
-
-    private ChangePlan buildPlan(String keyspace) {
-        return buildPlan(
-                draft(new SetReplication(keyspace, BOTH_DATACENTERS))
-                        .undoneBy(new SetReplication(keyspace, BOTH_DATACENTERS.withoutDatacenter(NEW)), ""),
-                draft(comparisonStep(keyspace, false)),
-                draft(new PointOfNoReturn("")),
-                draft(new SetReplication(keyspace, BOTH_DATACENTERS.withoutDatacenter(OLD))),
-                draft(new DecommissionNode(oldNode, OLD, true)));
-    }
-
-    private ChangePlan buildPlan(StepDraft... steps) {
-        return new ChangePlan(
-                "lab",
-                rig.cluster().name(),
-                "cassandra-add-datacenter",
-                "",
-                List.of(),
-                List.of(),
-                StepDraft.assignIds(List.of(steps)));
-    }
-
-    private static StepDraft draft(Step step) {
-        return StepDraft.of("test", step.tag(), step.tag(), step, Duration.ofSeconds(1));
-    }
-
-    private static VerifyDatacenter comparisonStep(String keyspace, boolean isRecheck) {
-        return new VerifyDatacenter(NEW, OLD, List.of(keyspace), Optional.empty(), Optional.of(isRecheck));
+    private Set<Integer> readIds(String table, String node) {
+        return rig.readIds(table, node, ConsistencyLevel.LOCAL_QUORUM);
     }
 
     private static boolean hasStopped(Outcome outcome) {

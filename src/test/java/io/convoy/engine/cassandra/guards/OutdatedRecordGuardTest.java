@@ -3,6 +3,8 @@ package io.convoy.engine.cassandra.guards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.cassandra.amendment.AmendedRing;
+import io.convoy.engine.cassandra.baseline.Pass;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.migration.execution.guard.DeletionGuards;
@@ -11,13 +13,14 @@ import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.replan.AmendedRun;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.Replication;
 import io.convoy.migration.plan.model.Step;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +37,8 @@ class OutdatedRecordGuardTest {
             .runTo("rebuild-dc_new")
             .run;
     private final SimulatedCassandra ring = new SimulatedCassandra();
-    private final DeletionGuards guards = new DeletionGuards(
-            List.of(new ReplicaComparisonGuard(ring, ring.baselines), new ReplicationDriftGuard(ring)));
+    private final DeletionGuards guards =
+            new DeletionGuards(List.of(new LastPassGuard(ring), new ReplicationDriftGuard(ring)));
 
     @BeforeEach
     void writeToTheNewDatacenter() {
@@ -52,10 +55,8 @@ class OutdatedRecordGuardTest {
     void theOnlyCopyStaysUntilTheOldDatacenterHasItsRows() {
         assertThat(check().toString()).contains("no replicas in dc_old");
         ring.keyspaces.put("orders", BOTH);
-        assertThat(check().toString()).contains("nodetool repair --full orders");
-        ring.copyWrites("orders", List.of("dc_old", "dc_new"));
-        assertThat(check()).containsInstanceOf(Outcome.Waiting.class);
-        assertThat(check()).isEmpty();
+        TestPasses.pollUntilAllowed(this::check);
+        assertThat(ring.writes.get(0).holders).contains("dc_old");
     }
 
     @Test
@@ -63,14 +64,17 @@ class OutdatedRecordGuardTest {
         ring.keyspaces.put("orders", BOTH);
         assertThat(check()).as("without a restore").isEmpty();
         BegunDeletion.save(run.notes, run.findStep("replicate-orders").id(), Instant.EPOCH);
-        ring.baselines.saveBaseline(
-                run.entry.name(),
-                "dc_new",
-                Set.of("orders"),
-                ring.readHintLossSnapshot(run.entry, List.of("127.1.1.1", "127.1.2.1"), Instant.EPOCH));
+        ring.beginLossLog(run.notes, Instant.EPOCH);
+        TestPasses.recordEnded(
+                new WriteFlow("dc_new", "dc_old"),
+                List.of("orders"),
+                Pass.Reason.CLIENTS_LEFT,
+                Duration.ofDays(1),
+                createContext());
         new RestoredRecord(NOW, true).saveTo(run.notes);
 
-        assertThat(check().toString()).contains("rows differ");
+        TestPasses.pollUntilAllowed(this::check);
+        assertThat(ring.writes.get(0).holders).contains("dc_old");
     }
 
     @Test
@@ -87,16 +91,12 @@ class OutdatedRecordGuardTest {
     }
 
     private Optional<Outcome> check(Step step) {
-        return guards.check(
-                step,
-                run.position,
-                PlanPosition.at(
-                                run.position.plan(),
-                                run.currentName(),
-                                RunState.Direction.BACK,
-                                run.entry,
-                                run.notes,
-                                NOW)
-                        .context());
+        return guards.check(step, run.position, createContext());
+    }
+
+    private StepContext createContext() {
+        return PlanPosition.at(
+                        run.position.plan(), run.currentName(), RunState.Direction.BACK, run.entry, run.notes, NOW)
+                .context();
     }
 }

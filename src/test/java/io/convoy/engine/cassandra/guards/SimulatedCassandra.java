@@ -1,28 +1,29 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.common.base.RunId;
-import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.baseline.RepairBaseline;
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
+import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.engine.cassandra.verify.PullJob;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
-import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.Replication;
-import io.convoy.migration.plan.model.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A simulated ring in which each datacenter either holds a write or lacks it. It tracks hints and counters as Cassandra
@@ -43,16 +45,21 @@ final class SimulatedCassandra implements GuardClusterAccess {
     final Map<String, Replication> keyspaces = new TreeMap<>();
     final List<Node> nodes = new ArrayList<>();
     final List<Write> writes = new ArrayList<>();
-    final ComparisonBaselines baselines = new InMemoryComparisonBaselines();
+    final List<PullJob> pulls = new ArrayList<>();
+    final Set<String> truncatedTables = new TreeSet<>();
     int furthestStep;
-    private final Map<Step, HintLossSnapshot> begunProofs = new HashMap<>();
+    long bytesPerNode;
+    long gcGraceSeconds = 864_000;
+
+    private final Set<Object> begunWork = new HashSet<>();
 
     static final class Node {
         final Peer peer;
         final Map<String, Long> abandonedHints = new HashMap<>();
-        final Map<String, Long> coordinatedWrites = new HashMap<>();
-        final Map<String, Long> hintsForAbsentNodes = new HashMap<>();
-        long restartCount;
+        long coordinatedWrites;
+        long startMillis;
+        long storageId = 1;
+        boolean hasJustStarted;
         long hintsWritten;
         long hintsDelivered;
         boolean isUp = true;
@@ -65,12 +72,11 @@ final class SimulatedCassandra implements GuardClusterAccess {
         }
 
         void restart() {
-            restartCount++;
+            hasJustStarted = true;
             hintsWritten = 0;
             hintsDelivered = 0;
             abandonedHints.clear();
-            hintsForAbsentNodes.clear();
-            coordinatedWrites.clear();
+            coordinatedWrites = 0;
             isUp = true;
         }
     }
@@ -116,8 +122,7 @@ final class SimulatedCassandra implements GuardClusterAccess {
     Write write(String keyspace, Node coordinator) {
         Write write = new Write(keyspace, coordinator);
         write.holders.add(coordinator.peer.datacenter());
-        coordinator.coordinatedWrites.merge(
-                HintLossSnapshot.writesKey(coordinator.peer.datacenter(), keyspace), 1L, Long::sum);
+        coordinator.coordinatedWrites++;
         writes.add(write);
         return write;
     }
@@ -226,83 +231,115 @@ final class SimulatedCassandra implements GuardClusterAccess {
     @Override
     public HintLossSnapshot readHintLossSnapshot(Cluster cluster, List<String> addresses, Instant now) {
         Map<String, HintLossSnapshot.NodeCounters> counters = new HashMap<>();
-        Map<String, Long> coordinatedWrites = new HashMap<>();
         for (Node node : listLiveNodes(addresses)) {
+            if (node.hasJustStarted) {
+                node.startMillis = Math.max(node.startMillis + 1, now.toEpochMilli());
+                node.hasJustStarted = false;
+            }
             counters.put(
                     node.peer.hostId(),
                     new HintLossSnapshot.NodeCounters(
                             node.peer.address(),
                             node.peer.datacenter(),
-                            node.restartCount,
+                            node.startMillis,
                             node.abandonedHints,
                             true,
                             node.hintsWritten - node.hintsDelivered,
-                            Optional.of(1L),
-                            Optional.of(node.coordinatedWrites.values().stream().reduce(0L, Long::sum)),
-                            Optional.of(node.hintsForAbsentNodes)));
-            node.coordinatedWrites.forEach((key, count) -> coordinatedWrites.merge(key, count, Long::sum));
+                            Optional.of(node.storageId),
+                            Optional.of(node.coordinatedWrites)));
         }
-        return HintLossSnapshot.of(now, counters, coordinatedWrites, counters.size() == addresses.size());
+        return HintLossSnapshot.of(now, counters, counters.size() == addresses.size());
+    }
+
+    /** Takes the reading with which a run begins its record. */
+    void beginLossLog(RunNotes notes, Instant now) {
+        Cluster cluster = TestClusters.orders();
+        Ring ring = readReplicaLayout(cluster).ring();
+        LossLog.begin(notes, readHintLossSnapshot(cluster, ring.addresses(), now), ring);
     }
 
     @Override
-    public boolean hasTruncatedTable(Cluster cluster, String keyspace, List<Peer> nodes) {
+    public Set<String> listTruncatedTables(Cluster cluster, String keyspace, List<Peer> nodes, Instant time) {
+        return time.equals(Instant.EPOCH) ? truncatedTables : Set.of();
+    }
+
+    @Override
+    public List<Keyspace> readKeyspaces(Cluster cluster) {
+        return keyspaces.keySet().stream()
+                .map(name -> new Keyspace(
+                        name, replication(name), List.of(new Keyspace.Table("rows", gcGraceSeconds, false, false))))
+                .toList();
+    }
+
+    @Override
+    public long measure(Cluster cluster, List<Peer> nodes, String keyspace, Set<String> tables) {
+        return Keyspace.isSystem(keyspace) ? 0 : bytesPerNode;
+    }
+
+    @Override
+    public List<String> listUndersizedKeyspaces(Cluster cluster, WriteFlow flow, List<String> names) {
+        return List.of();
+    }
+
+    @Override
+    public void restoreThrottle(Cluster cluster) {}
+
+    @Override
+    public boolean startTableReset(WriteFlow flow, Keyspace keyspace, List<String> tables, StepContext context) {
         return false;
     }
 
     @Override
-    public boolean canMissWritesUndetected(Cluster cluster, String keyspace) {
-        return keyspace.equals(COUNTERS);
+    public boolean mayHaveGateOpened(StepContext context) {
+        return true;
     }
 
-    /**
-     * Compares the data in the first poll and reports the result in the second, so that a fault can occur in between.
-     */
     @Override
-    public Outcome pollComparison(VerifyDatacenter step, StepContext context) {
-        HintLossSnapshot baseline = begunProofs.remove(step);
-        if (baseline != null) {
-            baselines.saveBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), baseline);
-            UnprovenRanges.find(context.notes())
-                    .orElseThrow()
-                    .recordFullComparison(WriteFlow.of(step, context.direction()), step.keyspaces(), baseline.at());
-            return Outcome.done("equal");
+    public List<PullJob.Result> pollPulls(List<PullJob> jobs, Optional<Long> plannedThrottle, StepContext context) {
+        return jobs.stream().map(job -> pollPull(job, context)).toList();
+    }
+
+    /** Pulls in the first poll and reports the end in the second, so that a fault can occur in between. */
+    private PullJob.Result pollPull(PullJob job, StepContext context) {
+        WriteFlow flow = job.flow();
+        Object work = List.of(job, context.step());
+        if (begunWork.remove(work)) {
+            return new PullJob.Result(Optional.empty(), 1, false, Set.of(), Optional.empty());
         }
-        boolean differs = step.keyspaces().stream()
-                .flatMap(keyspace -> listWrites(keyspace).stream())
-                .anyMatch(write -> write.holders.contains(step.source()) != write.holders.contains(step.datacenter()));
-        return differs
-                ? Outcome.retry("rows differ")
-                : beginProof(step, List.of(step.source(), step.datacenter()), context);
+        Set<String> down = listDownAddresses(List.of(flow.origin(), flow.destination()));
+        down.removeAll(job.lostSources());
+        if (down.isEmpty()) {
+            begunWork.add(work);
+            pulls.add(job);
+            listWrites(job.keyspace()).stream()
+                    .filter(write -> write.holders.contains(flow.origin()))
+                    .forEach(write -> write.holders.add(flow.destination()));
+        }
+        return new PullJob.Result(Optional.empty(), 0, down.isEmpty(), down, Optional.empty());
     }
 
     @Override
     public Outcome pollRepair(RepairKeyspace step, StepContext context) {
-        if (begunProofs.remove(step) != null) {
+        if (begunWork.remove(step)) {
             RepairBaseline.recordCompletion(context.notes(), step.keyspace());
             return Outcome.done("repaired");
         }
-        Outcome outcome = beginProof(step, step.datacenters(), context);
-        Optional.ofNullable(begunProofs.get(step)).ifPresent(snapshot -> {
-            RepairBaseline.recordStart(context.notes(), step.keyspace(), snapshot);
-            copyWrites(step.keyspace(), step.datacenters());
-        });
-        return outcome;
-    }
-
-    private Outcome beginProof(Step step, List<String> datacenters, StepContext context) {
-        if (datacenters.stream()
-                .flatMap(datacenter -> listNodes(datacenter).stream())
-                .anyMatch(node -> !node.isUp)) {
+        if (!listDownAddresses(step.datacenters()).isEmpty()) {
             return Outcome.waiting("nodes are down", Duration.ZERO);
         }
-        Ring ring = readReplicaLayout(context.cluster()).ring();
-        HintLossSnapshot reading = readHintLossSnapshot(context.cluster(), ring.addresses(), context.now());
-        begunProofs.put(
-                step,
-                reading.withTime(
-                        UnprovenRanges.observe(context.notes(), reading, ring).observedAt()));
+        begunWork.add(step);
+        List<String> addresses = readReplicaLayout(context.cluster()).ring().addresses();
+        RepairBaseline.recordStart(
+                context.notes(), step.keyspace(), readHintLossSnapshot(context.cluster(), addresses, context.now()));
+        copyWrites(step.keyspace(), step.datacenters());
         return Outcome.waiting("begun", Duration.ZERO);
+    }
+
+    private Set<String> listDownAddresses(List<String> datacenters) {
+        return nodes.stream()
+                .filter(node -> !node.isUp && datacenters.contains(node.peer.datacenter()))
+                .map(node -> node.peer.address())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override

@@ -5,7 +5,6 @@ import static io.convoy.engine.cassandra.nodes.DatacenterMoveRig.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.connection.RebuildStreams;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
@@ -49,15 +48,10 @@ final class ChangedAddressScenarios {
         assertThat(new RebuildStreams(rig, "127.11.3.9").listAll()).isEmpty();
 
         VerifyDatacenter verify = new VerifyDatacenter(NEW, OLD, List.of("bulk"));
-        VerifyDatacenterHandler handler =
-                new VerifyDatacenterHandler(rig.connections(), new InMemoryComparisonBaselines());
-        // The shared rig has recorded killed nodes, which would add a repair.
-        try (CassandraRig undisturbed = new CassandraRig(TestLab.CLUSTER, move.oldAddresses())) {
-            undisturbed.completeStep(handler, verify);
-            restartFirstNodeAt(original);
-            assertThat(undisturbed.continueUntil(handler, verify, outcome -> true))
-                    .isInstanceOf(Outcome.Done.class);
-        }
+        VerifyDatacenterHandler handler = new VerifyDatacenterHandler(rig.connections());
+        rig.completeStep(handler, verify);
+        restartFirstNodeAt(original);
+        assertThat(rig.continueUntil(handler, verify, outcome -> true)).isInstanceOf(Outcome.Done.class);
     }
 
     private void restartFirstNodeAt(String address) throws IOException {

@@ -6,16 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.connection.CqlNode;
-import io.convoy.engine.cassandra.guards.FastClock;
 import io.convoy.engine.cassandra.guards.GuardScenarios;
+import io.convoy.engine.cassandra.guards.KeyspaceMove;
+import io.convoy.engine.cassandra.guards.KeyspaceMove.Phase;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
-import io.convoy.engine.cassandra.rows.ReplicaSample;
 import io.convoy.engine.cassandra.rows.RowComparison;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.engine.cassandra.rows.TokenSubrange;
-import io.convoy.engine.cassandra.verify.ComparisonAfterCrash;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
@@ -26,6 +24,8 @@ import io.convoy.lab.nodes.DatacenterLayout;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
+import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
@@ -46,18 +46,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Two real datacenters of one node each are compared while a client writes into them without a pause; then the guards are tried on them. */
+/** Two real datacenters of one node each are sampled while a client writes into them without a pause; then passes and guards are tried on them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
 @Tag("cassandra")
 class DatacenterComparisonIT {
 
-    private static final InMemoryComparisonBaselines MARKS = new InMemoryComparisonBaselines();
     private static final DatacenterLayout OLD = DatacenterLayout.firstDatacenter("twins", "dc_old", "127.11.8", 1)
             .withSettings(Map.of("materialized_views_enabled", "true"));
     private static final DatacenterLayout NEW = OLD.additionalDatacenter("dc_new", "127.11.9", 1);
-    private static final VerifyDatacenter COMPARISON =
-            new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), List.of(BusyTables.KEYSPACE));
+    private static final VerifyDatacenter FULL_SAMPLE = new VerifyDatacenter(
+            NEW.datacenter(),
+            OLD.datacenter(),
+            List.of(BusyTables.KEYSPACE),
+            Optional.of(Map.of(BusyTables.KEYSPACE, 100)),
+            Optional.empty());
 
     private static LabCluster source;
     private static LabCluster target;
@@ -101,8 +104,8 @@ class DatacenterComparisonIT {
     void aComparisonResumesWithinAPartitionAfterItsLastRow() {
         CqlNode left = rig.clusterConnections().cqlNode(OLD.addresses().get(0));
         CqlNode right = rig.clusterConnections().cqlNode(NEW.addresses().get(0));
-        RowComparison comparison =
-                RowComparison.of(left, BusyTables.KEYSPACE, "lines").orElseThrow();
+        RowComparison comparison = RowComparison.of(left, BusyTables.KEYSPACE, "lines", Long.MAX_VALUE)
+                .orElseThrow();
         // Each poll advances by one row but reads a whole page, so the range is limited to a few partitions.
         int partitions = 8;
         long lastToken = session.execute("SELECT DISTINCT token(id) FROM busy.lines")
@@ -127,16 +130,14 @@ class DatacenterComparisonIT {
         try (BusyTables busy = BusyTables.startWriting(operator())) {
             Instant end = Instant.now().plus(Duration.ofSeconds(Long.getLong("convoy.writing", 10)));
             while (Instant.now().isBefore(end) || busy.writeCount() <= 2_000) {
-                Outcome outcome = rig.pollUntil(handler(), COMPARISON, DatacenterComparisonIT::isOver);
-
-                assertThat(outcome).isInstanceOf(Outcome.Done.class);
+                assertNoRowDiffers();
             }
         }
     }
 
     @Test
     @Order(2)
-    void exactlyThePlantedDifferencesAreFoundWhileAClientWrites() {
+    void exactlyThePlantedDifferencesAreFoundAndPulledWhileAClientWrites() {
         replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1));
         session.execute("UPDATE busy.lines SET amount = 4711 WHERE id = 20 AND day = 1 AND line = 'l7'");
         session.execute("INSERT INTO busy.lines (id, day, line, amount) VALUES (21, 77, 'missing', 1)");
@@ -150,70 +151,47 @@ class DatacenterComparisonIT {
         replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
 
         try (BusyTables busy = BusyTables.startWriting(operator())) {
-            Outcome outcome = rig.pollUntil(handler(), COMPARISON, DatacenterComparisonIT::isOver);
+            KeyspaceMove move = KeyspaceMove.begin(rig, FULL_SAMPLE);
+            long streamedToOld = TestJmx.countStreamedBytes(OLD.addresses());
+            long streamedToNew = TestJmx.countStreamedBytes(NEW.addresses());
 
-            assertThat(outcome).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                    .contains("6 rows of busy.lines, with")
-                    .doesNotContain("busy.sums")
-                    .contains("1 row of busy.marks, with the key 0x00001267 (the row itself: only in dc_old)")
-                    .contains("rows of busy.by_amount, with"));
+            // Each statement has changed one row of a table, and five rows of the view have changed with them.
+            assertThat(String.join("\n", move.complete(Phase.SAMPLE)))
+                    .contains(" 13 differed", "busy.lines differs", "busy.sums differs", "busy.by_amount differs")
+                    .contains("0x00001267 (the row itself: only in dc_old)");
+            assertThat(move.complete(Phase.CATCH_UP))
+                    .singleElement()
+                    .asString()
+                    .contains("has pulled", "sampled rows of busy");
+
+            assertThat(TestJmx.countStreamedBytes(OLD.addresses())).isEqualTo(streamedToOld);
+            assertThat(TestJmx.countStreamedBytes(NEW.addresses())).isGreaterThan(streamedToNew);
             assertThat(busy.writeCount()).isPositive();
         }
+        assertNoRowDiffers();
     }
 
     @Test
     @Order(3)
-    void theComparisonResumesAndSucceedsAfterARepair() {
-        try (CassandraRig repairRig = new CassandraRig(OLD.cluster(), OLD.addresses())) {
-            repairRig.completeStep(
-                    new RepairKeyspaceHandler(repairRig.connections()),
-                    new RepairKeyspace(BusyTables.KEYSPACE, List.of(OLD.datacenter(), NEW.datacenter())));
-        }
-
-        assertThat(rig.continueUntil(handler(), COMPARISON, DatacenterComparisonIT::isOver))
-                .isInstanceOf(Outcome.Done.class);
-    }
-
-    @Test
-    @Order(3)
-    void dataIsNotComparedAgainIfNoNodeCanHaveMissedAWrite() {
-        List<String> roles = List.of("system_auth");
-        VerifyDatacenter again =
-                new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), roles, Optional.empty(), Optional.of(true));
-        rig.completeStep(handler(), new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), roles));
-
-        assertThat(rig.completeStep(handler(), again))
-                .singleElement()
-                .asString()
-                .startsWith("The Merkle trees of system_auth were not compared again");
+    void aPassIsDueOnlyIfANodeCanHaveMissedAWrite() {
+        KeyspaceMove move = beginMove("system_auth");
+        assertThat(move.complete(Phase.CATCH_UP)).containsExactly("No pass from dc_old was due");
 
         TestJmx.setAttribute(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", false);
-        assertThat(rig.completeStep(handler(), again))
-                .as("a node that keeps nothing for others")
-                .contains("All replicas of system_auth have equal Merkle trees")
-                .anyMatch(line -> line.contains("were changed before this comparison"));
-        TestJmx.setAttribute(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", true);
-    }
-
-    @Test
-    @Order(4)
-    void aCounterIsFoundAndRepairedThoughNothingElseDiffers() {
-        replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1));
-        session.execute("UPDATE busy.sums SET hits = hits + 1 WHERE id = 27 AND day = 1");
-        replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
-
-        long token = session.execute("SELECT token(id) FROM busy.sums WHERE id = 27")
-                .all()
-                .get(0)
-                .getLong(0);
-        assertThat(rig.completeStep(new FastClock().wrap(handler()), COMPARISON))
-                .anyMatch(line -> line.contains("token " + token) && line.contains("counters differed"));
+        try {
+            assertThat(move.complete(Phase.CATCH_UP))
+                    .singleElement()
+                    .asString()
+                    .contains("has pulled", "can drop hints");
+        } finally {
+            TestJmx.setAttribute(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", true);
+        }
     }
 
     /** The lower limit saves writing 100,000 tombstones. */
     @Test
     @Order(4)
-    void aPartitionWithTooManyTombstonesIsRepairedAndComparedByItsTrees() {
+    void aPartitionWithTooManyTombstonesIsPulledAlthoughItCannotBeSampled() {
         session.execute("CREATE KEYSPACE feeds WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1}");
         session.execute("CREATE TABLE feeds.t (id int, entry int, PRIMARY KEY (id, entry))");
         rig.awaitSchemaAgreement(Duration.ofMinutes(1));
@@ -222,30 +200,15 @@ class DatacenterComparisonIT {
                 IntStream.range(0, 1_200).boxed().toList());
         session.execute("INSERT INTO feeds.t (id, entry) VALUES (7, 5000)");
         replicate("feeds", Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
-        IntStream.range(10, 30)
-                .forEach(id ->
-                        session.execute(SimpleStatement.newInstance("INSERT INTO feeds.t (id, entry) VALUES (?, 1)", id)
-                                .setConsistencyLevel(ConsistencyLevel.ALL)));
-        CqlNode left = rig.clusterConnections().cqlNode(OLD.addresses().get(0));
-        CqlNode right = rig.clusterConnections().cqlNode(NEW.addresses().get(0));
-        assertThat(RowComparison.of(left, "feeds", "t")
-                        .orElseThrow()
-                        .sampleReplicas(
-                                new TokenSubrange(Long.MIN_VALUE, Long.MAX_VALUE), List.of(left, right), Instant.now()))
-                .isEqualTo(new ReplicaSample(21, 1));
-        long token = session.execute("SELECT token(id) FROM feeds.t WHERE id = 7")
-                .all()
-                .get(0)
-                .getLong(0);
 
         TestJmx.setAttribute(OLD.addresses().get(0), "StorageService", "TombstoneFailureThreshold", 1_000);
         try {
-            assertThat(rig.completeStep(
-                            handler(), new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), List.of("feeds"))))
-                    .anyMatch(line -> line.startsWith("Table feeds.t, at token " + token + ":")
-                            && line.contains("equal Merkle trees"));
+            KeyspaceMove move = beginMove("feeds");
+            assertThat(move.complete(Phase.SAMPLE))
+                    .anyMatch(line -> line.startsWith("Table feeds.t could not be read"));
+            move.complete(Phase.CATCH_UP);
             assertThat(rig.readIds("feeds.t", NEW.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
-                    .hasSize(21);
+                    .containsExactly(7);
         } finally {
             TestJmx.setAttribute(OLD.addresses().get(0), "StorageService", "TombstoneFailureThreshold", 100_000);
             session.execute("DROP KEYSPACE feeds");
@@ -254,24 +217,24 @@ class DatacenterComparisonIT {
 
     @Test
     @Order(4)
-    void rangesWhoseTreesDifferAreRepairedAfterACrash() {
-        session.execute("CREATE KEYSPACE crashed WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1}");
-        session.execute("CREATE TABLE crashed.t (id int PRIMARY KEY)");
+    void manyRowsThatOnlyTheNewSideHasStopTheSample() {
+        session.execute("CREATE KEYSPACE surplus WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_new': 1}");
+        session.execute("CREATE TABLE surplus.t (id int, entry int, v int, PRIMARY KEY (id, entry))");
         rig.awaitSchemaAgreement(Duration.ofMinutes(1));
-        List<Integer> ids = IntStream.range(0, 10).boxed().toList();
-        ids.forEach(id -> session.execute("INSERT INTO crashed.t (id) VALUES (?)", id));
-        replicate("crashed", Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
-        assertThat(rig.readIds("crashed.t", NEW.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
+        session.execute(SimpleStatement.newInstance(
+                        "UPDATE surplus.t SET v = 1 WHERE id = 1 AND entry IN ?",
+                        IntStream.range(0, 30).boxed().toList())
+                .setConsistencyLevel(ConsistencyLevel.ALL));
+        replicate("surplus", Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
+
+        Outcome outcome = beginMove("surplus").pollUntil(Phase.SAMPLE, polled -> !(polled instanceof Outcome.Waiting));
+
+        assertThat(StepObjections.listIn(outcome))
+                .extracting(StepObjection::name)
+                .containsExactly("table:surplus.t");
+        assertThat(rig.readIds("surplus.t", OLD.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
                 .isEmpty();
-
-        List<String> evidence = rig.completeStep(
-                new ComparisonAfterCrash(handler()),
-                new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), List.of("crashed")));
-
-        assertThat(evidence).anyMatch(line -> line.contains("differing Merkle trees were repaired"));
-        assertThat(rig.readIds("crashed.t", NEW.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
-                .containsExactlyInAnyOrderElementsOf(ids);
-        session.execute("DROP KEYSPACE crashed");
+        session.execute("DROP KEYSPACE surplus");
     }
 
     /** The simulated repairs rely on this. */
@@ -303,14 +266,14 @@ class DatacenterComparisonIT {
 
     @Test
     @Order(5)
-    void aKeyspaceWhoseComparisonStillHoldsIsWithdrawnWithoutAnotherOne() {
-        guards().withdrawAnUnchangedKeyspace();
+    void anUndisturbedKeyspaceGetsOnlyTheLastPass() {
+        guards().moveAnUndisturbedKeyspace();
     }
 
     @Test
     @Order(5)
-    void aMissedCounterUpdateIsRepairedBeforeTheWithdrawal() {
-        guards().missACounterUpdateAfterTheComparison();
+    void aMissedCounterUpdateIsPulledBeforeTheWithdrawal() {
+        guards().missACounterUpdateAfterTheSample();
     }
 
     @Test
@@ -333,7 +296,13 @@ class DatacenterComparisonIT {
 
     @Test
     @Order(6)
-    void aHintWhoseDeliveryIsPausedStopsARollbackUntilItArrives() {
+    void onlyTheTableWhoseGracePeriodAnOutageOutlastsIsEmptiedAndPulledAgain() {
+        guards().outlastTheGracePeriodOfOneTable();
+    }
+
+    @Test
+    @Order(6)
+    void aRollbackPullsAWriteWhoseHintIsPaused() {
         guards().pauseTheDeliveryOfAHint();
     }
 
@@ -358,12 +327,16 @@ class DatacenterComparisonIT {
         return new GuardScenarios(rig, source, target, new SetReplicationHandler(rig.connections()));
     }
 
-    private static boolean isOver(Outcome outcome) {
-        return !(outcome instanceof Outcome.Waiting);
+    private static KeyspaceMove beginMove(String keyspace) {
+        return KeyspaceMove.beginWithoutWriters(
+                rig, new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), List.of(keyspace)));
     }
 
-    private static VerifyDatacenterHandler handler() {
-        return new VerifyDatacenterHandler(rig.connections(), MARKS);
+    private static void assertNoRowDiffers() {
+        assertThat(rig.completeStep(new VerifyDatacenterHandler(rig.connections()), FULL_SAMPLE))
+                .singleElement()
+                .asString()
+                .endsWith("None differed");
     }
 
     private static CqlClientConfig operator() {

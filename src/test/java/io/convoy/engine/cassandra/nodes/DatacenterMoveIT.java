@@ -110,7 +110,7 @@ class DatacenterMoveIT {
 
     @Test
     @Order(11)
-    void aDifferenceBetweenTheQuorumsIsFound() {
+    void aDifferenceBetweenTheQuorumsIsFoundAndPulled() {
         verifications.verifyAfterAMissedDeletion();
     }
 

@@ -7,18 +7,17 @@ import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.uuid.Uuids;
-import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
-import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.NodeCapabilities;
 import io.convoy.engine.cassandra.connection.RequestKind;
 import io.convoy.engine.cassandra.connection.StreamPlan;
+import io.convoy.engine.cassandra.guards.KeyspaceMove;
+import io.convoy.engine.cassandra.guards.KeyspaceMove.Phase;
 import io.convoy.engine.cassandra.leases.InMemoryLeases;
 import io.convoy.engine.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.engine.cassandra.leases.WithdrawnReplicas;
 import io.convoy.engine.cassandra.model.KnownTools;
-import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
 import io.convoy.engine.cassandra.rebuild.CheckFilesHandler;
 import io.convoy.engine.cassandra.rebuild.ClearRebuildHistoryHandler;
@@ -30,7 +29,6 @@ import io.convoy.engine.cassandra.ring.TopologyObserver;
 import io.convoy.engine.cassandra.settings.EffectiveSettings;
 import io.convoy.engine.cassandra.verify.FinishTransactionsHandler;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
-import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestJmx;
@@ -194,30 +192,24 @@ abstract class OldVersionSteps {
     @Test
     @Order(3)
     @Timeout(300)
-    void plantedDifferencesAreFoundAndGoneAfterARepair() {
-        // The comparison would itself repair a partition on which the old replicas disagree.
-        rig.completeStep(new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("shop", BOTH));
+    void plantedDifferencesAreFoundAndGoneAfterAPass() {
         replicate("shop", Map.of(OLD, 3));
         write("UPDATE shop.orders SET note = 'changed' WHERE id = 1");
         write("DELETE FROM shop.orders WHERE id = 2");
         write("INSERT INTO shop.orders (id, note) VALUES (-1, 'missing')");
         replicate("shop", Map.of(OLD, 3, NEW, 1));
-        VerifyDatacenter step = new VerifyDatacenter(NEW, OLD, KEYSPACES);
-        VerifyDatacenterHandler handler =
-                new VerifyDatacenterHandler(rig.connections(), new InMemoryComparisonBaselines());
+        KeyspaceMove move = beginMove();
+        long streamedToOld = TestJmx.countStreamedBytes(oldLayout.addresses());
 
-        assertThat(rig.pollUntil(handler, step, OldVersionSteps::isOver))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("3 rows of shop.orders", "0x00000001", "0x00000002", "0xffffffff"));
+        assertThat(String.join("\n", move.complete(Phase.SAMPLE))).contains(" 3 differed", "shop.orders differs");
 
-        rig.completeStep(new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("shop", BOTH));
-        assertThat(rig.completeStep(handler, step))
+        move.complete(Phase.CATCH_UP);
+        assertThat(move.complete(Phase.SAMPLE))
                 .singleElement()
                 .asString()
-                .matches(
-                        node(newNode).has(NodeFeature.PREVIEW_REPAIR)
-                                ? "All replicas of shop have equal Merkle trees"
-                                : ROWS + " rows of shop are equal.*");
+                .containsPattern("1,?000 rows of shop")
+                .endsWith("None differed");
+        assertThat(TestJmx.countStreamedBytes(oldLayout.addresses())).isEqualTo(streamedToOld);
     }
 
     @Test
@@ -278,7 +270,8 @@ abstract class OldVersionSteps {
     void hintsArePendingUntilTheyAreDeliveredAndLostOnesAreCounted() {
         assertThat(NodeHintCounts.readStorageId(rig.clusterConnections().cqlNode(oldNode)))
                 .isPresent();
-        HintLossSnapshot before = takeHintSnapshot();
+        KeyspaceMove move = beginMove();
+        Instant before = LossLog.find(move.driver().notes()).orElseThrow().at();
         TestJmx.invokeOperation(newNode, "stopGossiping");
         await().atMost(TIMEOUT).until(() -> !rig.clusterConnections()
                 .storageService(oldNode)
@@ -298,17 +291,19 @@ abstract class OldVersionSteps {
         assertThat(rig.readIds("shop.orders", newNode, ConsistencyLevel.LOCAL_QUORUM))
                 .contains(-2)
                 .doesNotContain(-3);
-        HintLossSnapshot after = takeHintSnapshot();
-        assertThat(after.findNodesMissingWritesSince(before)).contains(Set.of(newNode));
-        assertThat(new WriteFlow(OLD, NEW).hasNoWrites(before, after, "shop")).isFalse();
+
+        assertThat(move.complete(Phase.CATCH_UP))
+                .singleElement()
+                .asString()
+                .contains("hints were dropped for a node of " + NEW);
+        assertThat(rig.readIds("shop.orders", newNode, ConsistencyLevel.LOCAL_QUORUM))
+                .contains(-3);
+        assertThat(LossLog.find(move.driver().notes()).orElseThrow().hasWrittenAfter(OLD, before))
+                .isTrue();
     }
 
-    private HintLossSnapshot takeHintSnapshot() {
-        return NodeHintCounts.takeSnapshot(
-                rig.clusterConnections(),
-                Ring.of(rig.clusterConnections()).addresses(),
-                Instant.now(),
-                rig.connections().executor());
+    private KeyspaceMove beginMove() {
+        return KeyspaceMove.beginWithoutWriters(rig, new VerifyDatacenter(NEW, OLD, KEYSPACES));
     }
 
     private NodeCapabilities node(String address) {

@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.connection.RebuildTableFixture;
 import io.convoy.engine.cassandra.guards.FastClock;
+import io.convoy.engine.cassandra.guards.KeyspaceMove;
+import io.convoy.engine.cassandra.guards.KeyspaceMove.Phase;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
-import io.convoy.engine.cassandra.verify.OldInconsistencies;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.nodes.TestLab;
@@ -25,12 +25,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Scenarios that compare the rows of both datacenters. */
+/** Scenarios that sample the rows of both datacenters, and pull what the new one lacks. */
 final class VerificationScenarios {
 
     private final DatacenterMoveRig move;
     private final CassandraRig rig;
-    private final InMemoryComparisonBaselines baselines = new InMemoryComparisonBaselines();
 
     VerificationScenarios(DatacenterMoveRig move) {
         this.move = move;
@@ -41,11 +40,14 @@ final class VerificationScenarios {
         List<String> evidence = rig.completeStep(createHandler(), new VerifyDatacenter(NEW, OLD, List.of("stale")));
 
         assertThat(evidence)
-                .anyMatch(line -> line.contains(RebuildTableFixture.STALE_ROWS + " rows of stale are equal"));
+                .singleElement()
+                .asString()
+                .containsPattern("1,?000 rows of stale")
+                .endsWith("None differed");
     }
 
     /**
-     * A comparison with rows to read needs several polls, so a first poll that ends it has used the stored progress.
+     * A sample needs several polls, so a first poll that ends it has used the stored progress.
      */
     void continueAfterANight() {
         FastClock clock = new FastClock();
@@ -70,45 +72,50 @@ final class VerificationScenarios {
         }
         move.replicate("stale", Map.of(OLD, 3, NEW, 3));
 
-        Outcome outcome = rig.pollUntil(
-                new FastClock().wrap(createHandler()),
-                new VerifyDatacenter(NEW, OLD, List.of("stale")),
-                DatacenterMoveRig::hasStopped);
+        KeyspaceMove run = KeyspaceMove.beginWithoutWriters(rig, new VerifyDatacenter(NEW, OLD, List.of("stale")));
 
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                .contains("1 row of stale.t, with the key 0x00000011"));
+        assertThat(String.join("\n", run.complete(Phase.SAMPLE)))
+                .contains(" 1 differed", "stale.t differs", "0x00000011");
+
+        run.complete(Phase.CATCH_UP);
+        assertThat(rig.readIds("stale.t", move.newAddresses().get(0), LOCAL_QUORUM))
+                .hasSize(RebuildTableFixture.STALE_ROWS - 1)
+                .doesNotContain(17);
     }
 
     /**
      * Each row of {@code plain}, a table with default options, is on one of three old replicas before the rebuild. Which
      * of them a quorum sees is up to the snitch. The rows of {@code t} are on two old replicas and no new one, as after
-     * the read repair of a row that the rebuild did not read, so their count is exact.
+     * the read repair of a row that the rebuild did not read.
      */
     void verifyAKeyspaceThatWasNeverRepaired() {
         move.tables().createKeyspace("unrepaired", 1);
         move.changeSchema("CREATE TABLE unrepaired.plain (id int PRIMARY KEY)");
-        writeAndAddReplicas("plain", 1, 1_000);
+        writeAndAddReplicas("plain", 1, 100);
         rig.completeStep(move.createRebuildHandler(), DatacenterMoveRig.rebuildStep("unrepaired"));
         writeAndAddReplicas("t", 2, 20);
-        assertThat(move.oldAddresses().stream()
-                        .mapToInt(node ->
-                                rig.readLocalIds("unrepaired.plain", node).size())
-                        .sum())
-                .isEqualTo(1_000);
+        assertThat(countOldCopies("unrepaired.plain")).isEqualTo(100);
+        KeyspaceMove run = KeyspaceMove.beginWithoutWriters(rig, new VerifyDatacenter(NEW, OLD, List.of("unrepaired")));
 
-        List<String> evidence = rig.completeStep(
-                new FastClock().wrap(createHandler()), new VerifyDatacenter(NEW, OLD, List.of("unrepaired")));
+        assertThat(run.complete(Phase.SAMPLE)).anyMatch(line -> line.contains("unrepaired.t differs"));
+        run.complete(Phase.CATCH_UP);
 
-        OldInconsistencies counted = OldInconsistencies.load(rig.notes());
-        assertThat(evidence).contains(counted.describe().orElseThrow());
         assertThat(move.newAddresses().stream()
                         .flatMap(node -> rig.readLocalIds("unrepaired.plain", node).stream())
                         .distinct())
-                .hasSize(1_000);
-        assertThat(counted.rowsByTable()).containsEntry("unrepaired.t", 20L);
+                .hasSize(100);
+        assertThat(countOldCopies("unrepaired.t"))
+                .as("the old side is not repaired")
+                .isEqualTo(2 * 20);
         assertThat(rig.readIds("unrepaired.t", move.newAddresses().get(0), LOCAL_QUORUM))
                 .hasSize(20);
         move.changeSchema("DROP KEYSPACE unrepaired");
+    }
+
+    private int countOldCopies(String table) {
+        return move.oldAddresses().stream()
+                .mapToInt(node -> rig.readLocalIds(table, node).size())
+                .sum();
     }
 
     private void writeAndAddReplicas(String table, int replicas, int rows) {
@@ -127,14 +134,12 @@ final class VerificationScenarios {
     }
 
     void verifyBesideTemporaryTables() {
-        // The shared rig has recorded killed nodes. They call for a repair, and this job takes no permits.
-        try (CassandraRig undisturbed = new CassandraRig(TestLab.CLUSTER, move.oldAddresses());
-                TemporaryTableJob job = TemporaryTableJob.startIn("bulk")) {
+        try (TemporaryTableJob job = TemporaryTableJob.startIn("bulk")) {
             await().atMost(Duration.ofMinutes(3)).until(() -> job.changeCount() > 0);
             int enough = job.changeCount() + 4;
             while (job.changeCount() < enough) {
                 List<String> evidence =
-                        undisturbed.completeStep(createHandler(), new VerifyDatacenter(NEW, OLD, List.of("bulk")));
+                        rig.completeStep(createHandler(), new VerifyDatacenter(NEW, OLD, List.of("bulk")));
 
                 assertThat(evidence).anyMatch(line -> line.contains("bulk"));
             }
@@ -142,6 +147,6 @@ final class VerificationScenarios {
     }
 
     private VerifyDatacenterHandler createHandler() {
-        return new VerifyDatacenterHandler(rig.connections(), baselines);
+        return new VerifyDatacenterHandler(rig.connections());
     }
 }

@@ -336,7 +336,12 @@ public class AddDatacenterPlanBuilderTest {
         assertThat(plan(TestClusters.ring()).steps())
                 .filteredOn(step -> step.phase().equals("cutover"))
                 .extracting(step -> step.id().value().substring(4))
-                .startsWith("check-consistency", "cutover", "prove-no-clients-dc_old", "deliver-hints-dc_old");
+                .startsWith(
+                        "check-consistency",
+                        "catch-up-dc_new",
+                        "cutover",
+                        "prove-no-clients-dc_old",
+                        "deliver-hints-dc_old");
     }
 
     @Test

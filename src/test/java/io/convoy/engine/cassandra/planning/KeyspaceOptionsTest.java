@@ -28,6 +28,7 @@ class KeyspaceOptionsTest {
                 .containsExactly(
                         List.of("system_auth", "shop"),
                         List.of("reaper_db", "billing"),
+                        List.of("system_auth", "reaper_db", "billing", "shop"),
                         List.of("system_auth", "reaper_db", "billing", "shop"));
         assertThat(plan.steps())
                 .extracting(step -> step.id().value().substring(4))
@@ -42,7 +43,7 @@ class KeyspaceOptionsTest {
                 .contains(new SetReplication("billing", TestClusters.perDatacenter("dc_old", 2, "dc_new", 3)));
         assertThat(applied(plan, VerifyDatacenter.class))
                 .extracting(VerifyDatacenter::percent)
-                .containsOnly(Optional.of(Map.of("billing", 10)));
+                .containsExactly(Optional.of(Map.of("billing", 10)), Optional.empty(), Optional.empty());
     }
 
     @Test

@@ -15,7 +15,6 @@ import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.migration.plan.document.PlanMarkdown;
 import io.convoy.migration.plan.model.CassandraStep.CheckSeeds;
 import io.convoy.migration.plan.model.CassandraStep.EnsureSuperuser;
 import io.convoy.migration.plan.model.CassandraStep.ExtendRoles;
@@ -100,13 +99,6 @@ class OrdinaryClusterPlanTest {
                 .filteredOn(finding -> finding.message().contains("cassandra.autorepair.enable"))
                 .hasSize(warnings);
         assertThat(blockers(plan)).hasSize(blockers).allMatch(blocker -> blocker.contains("setautorepairconfig"));
-    }
-
-    @Test
-    void aPlanFor311OffersNoPreviewRepair() {
-        assertThat(PlanMarkdown.render(plan(oldRing("3.11.19"), Provisioning.DEFAULT)))
-                .contains("CONSISTENCY LOCAL_QUORUM")
-                .doesNotContain("--preview");
     }
 
     @Test
@@ -201,7 +193,9 @@ class OrdinaryClusterPlanTest {
                 .extracting(Finding::subject)
                 .contains("role billing")
                 .doesNotContain("role far");
-        assertThat(plan.steps()).extracting(step -> step.apply().tag()).containsSequence("extend-roles", "gate");
+        assertThat(plan.steps())
+                .extracting(step -> step.apply().tag())
+                .containsSequence("extend-roles", "verify-datacenter", "gate");
         assertThat(plan.steps())
                 .filteredOn(step -> step.apply().equals(new ExtendRoles("dc_old", "dc_new")))
                 .singleElement()
@@ -353,11 +347,7 @@ class OrdinaryClusterPlanTest {
                 .doesNotContainKeys("read_request_timeout_in_ms", "write_request_timeout");
         assertThat(plan.findings())
                 .extracting(Finding::subject)
-                .contains(
-                        "proof of the rebuild",
-                        "proof of hint delivery",
-                        "proof of the comparison",
-                        "settings of the new nodes");
+                .contains("proof of the rebuild", "proof of hint delivery", "settings of the new nodes");
     }
 
     @Test

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PreflightChecksTest {
 
-    private static final List<String> REMINDERS = List.of("settings", "seeds", "quiet time", "deleted rows");
+    private static final List<String> REMINDERS =
+            List.of("settings", "seeds", "quiet time", "deleted rows", "stale rows");
 
     @Test
     void aHealthyRingHasNoBlockers() {
@@ -125,7 +126,7 @@ class PreflightChecksTest {
                 .allMatch(finding -> finding.severity()
                         == (finding.subject().equals("quiet time") ? Severity.WARNING : Severity.NOTE))
                 .extracting(Finding::subject)
-                .containsExactly("quiet time", "deleted rows", "settings", "seeds", "roles");
+                .containsExactly("quiet time", "deleted rows", "settings", "seeds", "roles", "stale rows");
     }
 
     static Stream<Arguments> spoiled() {
@@ -344,7 +345,7 @@ class PreflightChecksTest {
                         withTables("events", 0, "orders", 864_000, "audit", 60),
                         Severity.WARNING,
                         "keyspace shop",
-                        "gc_grace_seconds of audit, events is shorter than the move, which is expected to take 3 min"
+                        "gc_grace_seconds of audit, events is shorter than the move, which is expected to take 2 min"
                                 + " from the first write in dc_new to the verification. If a replica misses a"
                                 + " deletion in this time, the deleted row comes back.",
                         "Set gc_grace_seconds to 864000"),
@@ -354,7 +355,7 @@ class PreflightChecksTest {
                         Severity.WARNING,
                         "keyspace shop",
                         "gc_grace_seconds of a, b, c, d, e and 2 more is shorter than the move, which is expected to"
-                                + " take 3 min from the first write in dc_new to the verification. If a"
+                                + " take 2 min from the first write in dc_new to the verification. If a"
                                 + " replica misses a deletion in this time, the deleted row comes back.",
                         "Set gc_grace_seconds to 864000"),
                 spoiled(

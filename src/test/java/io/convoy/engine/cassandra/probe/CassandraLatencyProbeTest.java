@@ -10,15 +10,13 @@ import io.convoy.migration.plan.model.SamplePlans;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.Undo;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CassandraLatencyProbeTest {
 
     @Test
     void aNewDatacenterCountsOnlyAfterItsFirstComparison() {
-        Step comparison = new CassandraStep.VerifyDatacenter(
-                "new", "old", List.of("shop"), Optional.empty(), Optional.empty(), Optional.empty());
+        Step comparison = new CassandraStep.VerifyDatacenter("new", "old", List.of("shop"));
         ChangePlan plan = SamplePlans.of(
                 SamplePlans.step("010-verify", comparison, Undo.none("It only reads.")),
                 SamplePlans.step("020-verify-again", comparison, Undo.none("It only reads.")));

@@ -43,7 +43,7 @@ class KeyspaceResetTest {
     void withoutAProofNeitherTheReplicasNorTheirFilesAreRemoved() {
         for (Replication replication : List.of(perDatacenter(OLD, 3, NEW, 3), perDatacenter(OLD, 3))) {
             assertThatRuntimeException()
-                    .isThrownBy(() -> createReset(replication).withdrawAndClear("shop", DeletionProof.NONE))
+                    .isThrownBy(() -> createReset(replication).withdrawAndClear("shop", List.of(), DeletionProof.NONE))
                     .withMessageContaining("replicas of shop in " + NEW);
         }
         assertThat(ring.changes).isEmpty();
@@ -72,7 +72,7 @@ class KeyspaceResetTest {
     private void withdraw(Replication replication, boolean hasGateOpened) {
         new KeyspaceResetCheck(context -> hasGateOpened, step, run.nextContext())
                 .runIfOnlyCopy("shop", replication, List.of(), proof -> createReset(replication)
-                        .withdrawAndClear("shop", proof));
+                        .withdrawAndClear("shop", List.of(), proof));
     }
 
     private KeyspaceReset createReset(Replication replication) {

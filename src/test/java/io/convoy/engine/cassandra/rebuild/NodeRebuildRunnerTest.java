@@ -62,7 +62,7 @@ class NodeRebuildRunnerTest {
         OpenRebuildCall open = new OpenRebuildCall(CALL, NOON.minusSeconds(7_200), 0, NOON);
 
         NodeRebuildRunner.NodeRebuildReport report = new NodeRebuildRunner(
-                        node.jmx(), node.localTables(), "dc_old", new RebuildCallTracker())
+                        node.jmx(), node.localTables(), "dc_old", new RebuildCallTracker(), (call, completed) -> {})
                 .advance(Optional.of(open), () -> Optional.of(CALL), NOON, Duration.ofSeconds(3));
 
         assertThat(report.completedCalls()).containsExactly(CALL);
@@ -90,7 +90,8 @@ class NodeRebuildRunnerTest {
 
     private NodeRebuildRunner.NodeRebuildReport advance() {
         ScriptedNode node = new ScriptedNode(this::table, threads);
-        return new NodeRebuildRunner(node.jmx(), node.localTables(), "dc_old", new RebuildCallTracker())
+        return new NodeRebuildRunner(
+                        node.jmx(), node.localTables(), "dc_old", new RebuildCallTracker(), (call, completed) -> {})
                 .advance(Optional.empty(), () -> Optional.of(CALL), NOON, Duration.ofSeconds(3));
     }
 

@@ -59,6 +59,24 @@ class RebuildMemoryTest {
     }
 
     @Test
+    void aKeyspaceIsStartedFromItsFirstCompletedCallUntilItIsResetOrTheNodeIsReplaced() {
+        RebuildState state = new RebuildState(ORDERS, MEMORY, HOST_IDS);
+        assertThat(state.ledger().listStartedKeyspaces("t2")).isEmpty();
+
+        state.ledger().recordCompleted(state.openCalls().get(0));
+
+        RebuildMemory stored = state.toMemory();
+        assertThat(new RebuildState(ORDERS, stored, HOST_IDS).ledger().listStartedKeyspaces("t2"))
+                .containsExactly("orders");
+        assertThat(state.ledger().listStartedKeyspaces("t1")).isEmpty();
+        assertThat(List.of(
+                        new RebuildState(ORDERS, stored.withoutProgressOf("orders"), HOST_IDS),
+                        new RebuildState(ORDERS, stored, Map.of("t2", "another"))))
+                .allSatisfy(later ->
+                        assertThat(later.ledger().listStartedKeyspaces("t2")).isEmpty());
+    }
+
+    @Test
     void theMemoryOfRemovedNodesIsDropped() {
         RebuildState state = new RebuildState(ORDERS, MEMORY, Map.of("t1", "host-1", "t3", "host-3"));
 

@@ -28,7 +28,6 @@ import io.convoy.migration.aftercare.AftercareSettings;
 import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.PollSupersededException;
 import io.convoy.migration.execution.run.TestStreams;
-import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.program.aftercare.InMemoryItemContext;
 import io.quarkus.runtime.configuration.MemorySize;
 import java.math.BigInteger;
@@ -141,8 +140,7 @@ class FullRepairIT {
         plant("first", 0);
         plant("second", 1);
         Settings settings = new Settings(8 << 10, Duration.ofHours(1));
-        RepairCheck check = new RepairCheck(
-                rig.connections(), new Settings(8 << 10, Duration.ZERO), new TestStreams(), run -> JsonNotes.empty());
+        RepairCheck check = new RepairCheck(rig.connections(), new Settings(8 << 10, Duration.ZERO), new TestStreams());
         InMemoryItemContext context = new InMemoryItemContext(rig.cluster());
 
         context.withhold("Held");
@@ -226,11 +224,8 @@ class FullRepairIT {
         try (LocalReaper reaper = new LocalReaper(TestLab.DIRECTORY)) {
             plant("reaped", 0);
             reaper.awaitReady();
-            RepairCheck check = new RepairCheck(
-                    rig.connections(),
-                    new Settings(1 << 30, Duration.ZERO),
-                    new TestStreams(),
-                    run -> JsonNotes.empty());
+            RepairCheck check =
+                    new RepairCheck(rig.connections(), new Settings(1 << 30, Duration.ZERO), new TestStreams());
             InMemoryItemContext context = new InMemoryItemContext(withReaper(reaper.url()));
             assertThat(check.poll(context).detail()).contains("Reaper does not know the cluster");
             reaper.call("POST", "/cluster?seedHost=" + LAYOUT.addresses().get(0));
@@ -286,11 +281,7 @@ class FullRepairIT {
             for (long batchBytes : List.of(16L << 30, 128L << 20)) {
                 start = System.nanoTime();
                 pollToEnd(
-                        new RepairCheck(
-                                rig.connections(),
-                                new Settings(batchBytes, Duration.ZERO),
-                                new TestStreams(),
-                                run -> JsonNotes.empty()),
+                        new RepairCheck(rig.connections(), new Settings(batchBytes, Duration.ZERO), new TestStreams()),
                         new InMemoryItemContext(rig.cluster()));
                 printDuration("Convoy with batches of " + new ByteSize(batchBytes), start);
             }

@@ -184,7 +184,7 @@ class RowComparisonTest {
 
         private final Random random;
         private final SimulatedReplicatedTable table;
-        private final RowComparison comparison = new RowComparison(SimulatedReplicatedTable.LAYOUT);
+        private final RowComparison comparison = new RowComparison(SimulatedReplicatedTable.LAYOUT, Long.MAX_VALUE);
         private SubrangeProgress progress = SubrangeProgress.notStarted();
         private boolean writes = true;
 

@@ -9,7 +9,9 @@ import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Chosen;
 import io.convoy.simulation.search.Strategy;
 import io.convoy.simulation.search.World;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -40,8 +42,11 @@ public final class AddDatacenterStrategy implements Strategy {
     /** Such a move takes several times the processor time of a small one. */
     private static final Choice LARGE = Choice.ofRare("large", "no", "yes", 20);
 
-    /** Without spare time, no further pass fits into the budget: a large cluster's takes too long, and a small one's budget is zero. */
+    /** Without spare time, the plan's budget is zero, so that no further pass fits, as in a cluster of real size. */
     public static final Choice SPARE_TIME = Choice.of("spare-time", "yes", "no");
+
+    /** Only written scenarios choose {@code 0.4.0}, whose plans have no budget and a strict gate. */
+    private static final Choice PLANNED_BY = Choice.of("planned-by", "this");
 
     private static final Choice PAXOS = Choice.of("paxos", "v1", "v1", "v1", "v2");
 
@@ -54,8 +59,6 @@ public final class AddDatacenterStrategy implements Strategy {
     /** A pass over this much data on each node takes almost an hour. */
     private static final int MIN_LARGE_GIGABYTES = 100;
 
-    /** A pass over this much data on each node takes over eight hours. */
-    private static final int GIGABYTES_BEYOND_BUDGET = 1_000;
 
     private static final int ROWS = 150;
     private static final int WRITES_PER_SECOND = 50;
@@ -100,7 +103,8 @@ public final class AddDatacenterStrategy implements Strategy {
                 THROTTLE,
                 LONGEST_FREEZE,
                 KEEP_OLD_DATA,
-                STAYING);
+                STAYING,
+                PLANNED_BY);
     }
 
     @Override
@@ -118,20 +122,25 @@ public final class AddDatacenterStrategy implements Strategy {
                 options.number(KEYSPACES),
                 options.number(TABLES),
                 WRITES_PER_SECOND,
-                100);
-        return new FaultyCassandraWorld(
+                false);
+        FaultyCassandraWorld world = new FaultyCassandraWorld(
                 shape,
                 entry,
                 new InitialData(
                         ROWS, options.is(REPAIRED, "yes"), options.is(TRANSACTIONS, "yes"), options.number(REPLICAS)),
                 seed,
                 platform.andThen(ring -> configure(ring, options)));
+        if (options.is(SPARE_TIME, "no") ) {
+            world.setPassBudget(Optional.of(Duration.ZERO));
+        }
+        if (options.is(PLANNED_BY, "0.4.0")) {
+            world.setPassBudget(Optional.empty());
+        }
+        return world;
     }
 
     private static void configure(HostedRing ring, Chosen options) {
-        if (options.is(SPARE_TIME, "no") && options.is(LARGE, "no")) {
-            ring.beans().configure("convoy.cassandra.passes.budget", "0s");
-        }
+
         if (options.is(PAXOS, "v2")) {
             ring.usePaxosV2();
         }
@@ -139,7 +148,7 @@ public final class AddDatacenterStrategy implements Strategy {
 
     private static int selectMinGigabytes(Chosen options) {
         if (options.is(LARGE, "yes")) {
-            return options.is(SPARE_TIME, "yes") ? MIN_LARGE_GIGABYTES : GIGABYTES_BEYOND_BUDGET;
+            return MIN_LARGE_GIGABYTES;
         }
         return options.is(COMPARE, "100%") ? 0 : MIN_SAMPLED_GIGABYTES;
     }
@@ -202,6 +211,7 @@ public final class AddDatacenterStrategy implements Strategy {
     public List<String> listObjections() {
         return List.of(
                 "client",
+                "deleted-rows",
                 "early-reads",
                 "hints",
                 "keyspace",

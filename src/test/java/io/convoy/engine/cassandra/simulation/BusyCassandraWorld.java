@@ -1,7 +1,5 @@
 package io.convoy.engine.cassandra.simulation;
 
-import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
-import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.PlatformDirectories;
 import io.convoy.engine.cassandra.connection.SimulatedConnections;
@@ -17,8 +15,10 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.StoredMembers;
 import io.convoy.migration.nodestatus.StatusProbe;
 import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.review.Planner;
 import io.convoy.migration.provision.PlatformNodeDirectory;
@@ -90,11 +90,10 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                         new PlatformDirectories(beans.list(PlatformNodeDirectory.class))));
         beans.put(ProvisionerSelector.class, new ProvisionerSelector(() -> provisioner));
         beans.put(PortProbe.class, (address, port) -> simulated.probe(address));
-        if (shape.isSampled()) {
-            beans.configure("convoy.cassandra.comparison.percent.PRODUCTION", String.valueOf(shape.comparedPercent()));
-        }
+
         beans.putStore(Leases.class, new InMemoryLeases());
-        beans.putStore(ComparisonBaselines.class, new InMemoryComparisonBaselines());
+        simulated.allowance.isOutOfTime = 2 * shape.bytesPerNode() / Repairs.VALIDATION_BYTES_PER_SECOND
+                > VerifyDatacenter.PASS_BUDGET.toSeconds();
         beans.putPerProcess(StatusProbe.class, () -> beans.get(CassandraStatusProbe.class));
         job = new DroppingJob(simulated, beans, () -> beans.get(InventoryStore.class)
                 .find(cluster.name())
@@ -108,6 +107,41 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
         clusterInvariants = new ClusterInvariants(simulated, job, cluster);
         dataInvariants = new DataInvariants(simulated, this::isResurrectionNamed);
         dataInvariants.check();
+    }
+
+    /** Gives the plan a budget of zero, so that small data follows the rules of large, or none, as 0.4.0 did. */
+    void setPassBudget(Optional<Duration> budget) {
+        simulated.allowance.isOutOfTime = budget.isPresent();
+        List<PlannedStep> steps = plan.steps().stream()
+                .map(step -> step.apply() instanceof VerifyDatacenter pass
+                                && pass.passBudget().isPresent()
+                        ? new PlannedStep(
+                                step.id(),
+                                step.phase(),
+                                step.title(),
+                                new VerifyDatacenter(
+                                        pass.datacenter(),
+                                        pass.source(),
+                                        pass.keyspaces(),
+                                        pass.percent(),
+                                        pass.again(),
+                                        pass.standstill(),
+                                        budget),
+                                step.undo(),
+                                step.why(),
+                                step.expected(),
+                                step.limit())
+                        : step)
+                .toList();
+        plan = new ChangePlan(
+                plan.fleet(),
+                plan.cluster(),
+                plan.strategy(),
+                plan.summary(),
+                plan.findings(),
+                plan.facts(),
+                steps,
+                plan.overview());
     }
 
     private boolean isResurrectionNamed(String keyspace) {
@@ -234,6 +268,14 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
 
     @Override
     public void assertSafe(Position position) {
+        boolean isAtEnd = position.direction() == RunState.Direction.FORWARD
+                && position.startedSteps(GeneralStep.PointOfNoReturn.class)
+                        .findAny()
+                        .isPresent();
+        if (isAtEnd != simulated.allowance.hasReachedPointOfNoReturn) {
+            simulated.allowance.hasReachedPointOfNoReturn = isAtEnd;
+            simulated.rows.listAll().forEach(simulated.rows.changed::add);
+        }
         checkDataAndNodes();
     }
 

@@ -67,7 +67,7 @@ class CassandraLongMoveIT {
     /** In nights of three hours, one pass takes longer than a week. */
     @Test
     void aSingleLargeKeyspaceNeedsTwoPassesDespiteWeeklyReboots() {
-        ClusterShape shape = new ClusterShape(1, 3, 4, 3_000_000_000_000L, 1, 40, 200, 100);
+        ClusterShape shape = new ClusterShape(1, 3, 4, 3_000_000_000_000L, 1, 40, 200, false);
         try (BusyCassandraWorld world =
                 new BusyCassandraWorld(shape, shape.toCluster(), new InitialData(1_500, true, true), 1)) {
             world.life.begin();

@@ -31,7 +31,7 @@ final class CassandraOperator {
     private static final Pattern RESTORE_OBJECTION = Pattern.compile("restore:[0-9T:-]+Z");
     private static final Pattern UNREAD_NODES =
             Pattern.compile("continues when (.+) can be read.*If the run has deleted them");
-    private static final Pattern RANGE_OBJECTION = Pattern.compile("table:[\\w.]+@-?\\d+:-?\\d+");
+    private static final Pattern REVIVAL_OBJECTION = Pattern.compile("deleted-rows:(\\w+\\.\\w+)");
     private static final Pattern REQUESTS = Pattern.compile("Requests reached (\\w+) after (\\S+) (\\S+Z)");
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
     private static final Duration TIME_FOR_REMOVAL = Duration.ofHours(1);
@@ -59,7 +59,8 @@ final class CassandraOperator {
                 || waiveDeletedNodes(message)
                 || removeDeletedNodes(message)
                 || enableBinary(message)
-                || waiveRanges(message);
+                || acceptDeletedRows(message)
+                || waiveFailingTables(message);
     }
 
     private boolean waiveDeletedNodes(String message) {
@@ -98,9 +99,21 @@ final class CassandraOperator {
         return !named.isEmpty();
     }
 
-    /** Waives a partition that can be neither read nor repaired. */
-    private boolean waiveRanges(String message) {
-        return message.contains("Its repair failed") && waive(RANGE_OBJECTION, message);
+    private boolean acceptDeletedRows(String message) {
+        if (convoy.position().direction() == RunState.Direction.BACK) {
+            REVIVAL_OBJECTION.matcher(message).results().forEach(table -> cluster.acceptedRevivals.add(table.group(1)));
+        }
+        return waive(REVIVAL_OBJECTION, message);
+    }
+
+    /** Waives a table that cannot be pulled, which the nodes' logs would name. */
+    private boolean waiveFailingTables(String message) {
+        return message.contains("keep failing")
+                && cluster.rows
+                        .listAll()
+                        .filter(row -> row.failsRepairs)
+                        .anyMatch(row -> waive(
+                                Pattern.compile("table:" + row.table.keyspace() + "." + row.table.name()), message));
     }
 
     private boolean resetSettings(ResetRequest request) {
@@ -108,8 +121,8 @@ final class CassandraOperator {
         for (Server server : ring.members) {
             if (server.attributes
                     .values()
-                    .removeIf(value ->
-                            request.covers(value instanceof Number ? "stream limits" : "guardrails", server.address))) {
+                    .removeIf(value -> request.covers(
+                            value instanceof Boolean ? "guardrails" : "stream limits", server.address))) {
                 record("resets settings of " + server);
                 hasReset = true;
             }

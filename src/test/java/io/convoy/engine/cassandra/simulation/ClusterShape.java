@@ -28,8 +28,7 @@ import java.util.stream.Stream;
  * @param nodes the nodes in each datacenter, in three racks
  * @param tables the tables in each keyspace
  * @param writesPerSecond the writes of all clients together
- * @param comparedPercent the sample of the parts that Convoy is configured to compare. Below 100, each preview stands
- *     for the omitted ones and takes their time too, and operations end on a coarser clock.
+ * @param hasCoarseClock whether operations end on a coarser clock, which saves polls
  * @param firstKeyspaceShare the fraction of the data in the first keyspace; the others have equal parts of the rest
  */
 record ClusterShape(
@@ -40,27 +39,21 @@ record ClusterShape(
         int keyspaces,
         int tables,
         int writesPerSecond,
-        int comparedPercent,
+        boolean hasCoarseClock,
         double firstKeyspaceShare) {
 
     static final int REPLICAS = 3;
     static final Duration ROUND_TRIP = Duration.ofMillis(70);
 
-    static final ClusterShape REFERENCE = new ClusterShape(
-            2, 30, 256, 2_000_000_000_000L, 20, 40, 100_000, Integer.getInteger("convoy.simulation.percent", 1));
+    static final ClusterShape REFERENCE = new ClusterShape(2, 30, 256, 2_000_000_000_000L, 20, 40, 100_000, true);
 
     /** Its nodes are as full as the reference's, so each phase takes about as many nights, at a fraction of the processor time. */
-    static final ClusterShape REDUCED_REFERENCE = new ClusterShape(1, 15, 16, 2_000_000_000_000L, 2, 20, 25_000, 10);
+    static final ClusterShape REDUCED_REFERENCE = new ClusterShape(1, 15, 16, 2_000_000_000_000L, 2, 20, 25_000, true);
 
-    /**
-     * With a sample of 1 %, a preview of its first keyspace would take hours instead of two minutes, and would rarely end
-     * before the job's next drop of a table fails it.
-     */
-    static final ClusterShape DOMINATED_REFERENCE = new ClusterShape(
-            2, 30, 256, 2_000_000_000_000L, 20, 40, 100_000, Integer.getInteger("convoy.simulation.percent", 10), 0.9);
+    static final ClusterShape DOMINATED_REFERENCE = REFERENCE.withFirstKeyspaceShare(0.9);
 
-    static final ClusterShape TINY = new ClusterShape(1, 6, 4, 200_000_000_000L, 1, 10, 200, 100);
-    static final ClusterShape SMALL = new ClusterShape(1, 6, 16, 800_000_000_000L, 4, 10, 2_000, 100);
+    static final ClusterShape TINY = new ClusterShape(1, 6, 4, 200_000_000_000L, 1, 10, 200, false);
+    static final ClusterShape SMALL = new ClusterShape(1, 6, 16, 800_000_000_000L, 4, 10, 2_000, false);
 
     ClusterShape(
             int datacenters,
@@ -70,7 +63,7 @@ record ClusterShape(
             int keyspaces,
             int tables,
             int writesPerSecond,
-            int comparedPercent) {
+            boolean hasCoarseClock) {
         this(
                 datacenters,
                 nodes,
@@ -79,17 +72,13 @@ record ClusterShape(
                 keyspaces,
                 tables,
                 writesPerSecond,
-                comparedPercent,
+                hasCoarseClock,
                 1.0 / keyspaces);
     }
 
     ClusterShape withFirstKeyspaceShare(double share) {
         return new ClusterShape(
-                datacenters, nodes, tokens, bytesPerNode, keyspaces, tables, writesPerSecond, comparedPercent, share);
-    }
-
-    boolean isSampled() {
-        return comparedPercent < 100;
+                datacenters, nodes, tokens, bytesPerNode, keyspaces, tables, writesPerSecond, hasCoarseClock, share);
     }
 
     /** Returns the size of one copy of a table in the keyspace with this one-based number. */

@@ -14,7 +14,6 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.schema.freeze.NodeGuardrails;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -59,13 +58,11 @@ public final class ConnectionContract {
     public void verify() {
         List<OwnedRange> ranges = connections.storageService(newNode).readRanges(KEYSPACE);
         verifyPlacement(ranges);
-        softly.assertThat(previewAll(ranges))
-                .containsPattern("(?m)^contract\\.t - \\d+ ranges, .*\\n.*\\(-?\\d+,-?\\d+]");
         verifyPulls(ranges);
         ring.peersIn(target).forEach(peer -> verifyRebuild(peer.address(), ranges));
-        softly.assertThat(previewAll(ranges))
-                .contains("Previewed data was in sync")
-                .doesNotContain("contract.t - ", "FAILED");
+        softly.assertThat(countNewNodesWithFiles())
+                .as("both new replicas have the row")
+                .isEqualTo(2);
         softly.assertThat(connections.capabilities(newNode).readRepairStatus(1_000_000))
                 .isEmpty();
         softly.assertThat(awaitResult(connections.capabilities(newNode).startFileVerification(KEYSPACE)))
@@ -180,27 +177,6 @@ public final class ConnectionContract {
         long left = Long.parseLong(range.left());
         String middle = Long.toString(left + ((Long.parseLong(range.right()) - left) >>> 1));
         return Stream.of(new TokenRange(range.left(), middle), new TokenRange(middle, range.right()));
-    }
-
-    private String previewAll(List<OwnedRange> ranges) {
-        List<String> statuses = new ArrayList<>();
-        groupByFirstReplica(ranges.stream(), target).forEach((coordinator, own) -> {
-            NodeCapabilities node = connections.capabilities(coordinator);
-            int command = node.startRepair(
-                    KEYSPACE,
-                    Map.of(
-                            "parallelism", "parallel",
-                            "incremental", "false",
-                            "previewKind", "ALL",
-                            "dataCenters", source + "," + target,
-                            "ranges",
-                                    own.stream()
-                                            .map(TokenRange::toRepairArgument)
-                                            .collect(Collectors.joining(","))));
-            await.accept(() -> !Collections.disjoint(node.readRepairStatus(command), List.of("COMPLETED", "FAILED")));
-            statuses.addAll(node.readRepairStatus(command));
-        });
-        return String.join("\n", statuses);
     }
 
     private void verifyGuardrails() {

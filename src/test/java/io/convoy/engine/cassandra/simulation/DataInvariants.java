@@ -93,11 +93,12 @@ final class DataInvariants {
         }
         if (rows.damaged.contains(row)
                 || destroyedDeletions.contains(promised)
-                || (row.canPurge(promised) && isResurrectionNamed.test(row.table.keyspace()))) {
+                || (row.canPurge(promised) && isRevivalAccepted(row, application))) {
             promises.remove(row);
             return;
         }
-        if (isOvertakenUnderClients(row, promised, application)
+        if (cluster.allowance.allowsStaleRow(row, application.datacenter)
+                || isOvertakenUnderClients(row, promised, application)
                 || (promised.kind() == Cell.Kind.ABSENT
                         && mayTruncatedRowsBeBack.test(row.table.keyspace(), application.datacenter))) {
             return;
@@ -107,6 +108,13 @@ final class DataInvariants {
                 ? Invariant.DURABILITY.violated("unreadable", clients + " can miss " + describe(row, promised))
                 : Invariant.INTEGRITY.violated(
                         "resurrected", clients + " can read the deleted " + row + ": " + row.cells);
+    }
+
+    /** The plan's warning covers only the new side. A rollback may pull such rows only into a table that the operator has waived for it. */
+    private boolean isRevivalAccepted(SampleRow row, Application application) {
+        return application.datacenter.startsWith("new")
+                ? isResurrectionNamed.test(row.table.keyspace())
+                : cluster.acceptedRevivals.contains(row.table.keyspace() + "." + row.table.name());
     }
 
     /**
@@ -182,7 +190,7 @@ final class DataInvariants {
                         .anyMatch(replica -> has(replica, row, cell, Instant.MIN))) {
             return;
         }
-        if (!rows.damaged.contains(row)) {
+        if (!rows.damaged.contains(row) && !cluster.allowance.allowsLoss(row)) {
             throw Invariant.DURABILITY.violated("destroyed", "no replica has " + describe(row, cell));
         }
         row.acknowledged = Cell.NONE;

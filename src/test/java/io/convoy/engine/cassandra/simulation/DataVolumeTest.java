@@ -23,7 +23,7 @@ class DataVolumeTest {
 
     private static final class Nodes {
         final SimulatedCluster cluster =
-                new SimulatedCluster(new ClusterShape(1, 3, 1, BYTES, 1, 1, 10_000, 100), new Random(1));
+                new SimulatedCluster(new ClusterShape(1, 3, 1, BYTES, 1, 1, 10_000, false), new Random(1));
         final Server source = cluster.ring.join("127.0.1.1", "old", "r1", List.of("1"));
         final Server other = cluster.ring.join("127.0.1.2", "old", "r1", List.of("2"));
         final Server target = cluster.ring.join("127.0.2.1", "new", "r1", List.of("3"));

@@ -3,7 +3,6 @@ package io.convoy.engine.cassandra.simulation;
 import static io.convoy.engine.cassandra.simulation.ConnectionContract.KEYSPACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.engine.cassandra.baseline.GossipedShutdowns;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.StorageService;
@@ -53,7 +52,6 @@ abstract class FaultContract {
                 .contains(REBUILT_RANGE);
         String hostId = connections().storageService(NEW_NODE).hostId();
 
-        String oldHostId = connections().storageService(OLD_NODE).hostId();
         long hints = countHintsOfNewNode();
         long oldStorage = readStorageId(OLD_NODE);
         long newStorage = readStorageId(NEW_NODE);
@@ -67,9 +65,6 @@ abstract class FaultContract {
         write(HINTED_ROW);
         await(() -> countHintsOfNewNode() > hints);
         await(() -> !connections().storageService(NEW_NODE).liveNodes().contains(OLD_NODE));
-        assertThat(GossipedShutdowns.findGeneration(connections().jmxNode(NEW_NODE), oldHostId))
-                .as("a crash announces no shutdown")
-                .isEmpty();
         startOldNodeAndReplaceNewNode();
         // A hint takes at most 10 s each to be flushed, closed and sent.
         letPass(Duration.ofSeconds(35));

@@ -23,7 +23,7 @@ class HeldRemovalTest {
 
     @Test
     void aJobGetsPermitsWhileTheFirstDecommissionWaitsForNewSeeds() {
-        ClusterShape shape = new ClusterShape(1, 3, 4, 1_000_000_000L, 1, 2, 200, 100);
+        ClusterShape shape = new ClusterShape(1, 3, 4, 1_000_000_000L, 1, 2, 200, false);
         try (BusyCassandraWorld world = new BusyCassandraWorld(shape, 1)) {
             ServerRing ring = world.simulated.ring;
             LongMove move = new LongMove(world.beans, world, LongMove.ALWAYS, ANSWER_DELAY);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OnVirtualTime.class)
 class LateCopyTest {
 
-    private static final ClusterShape SHAPE = new ClusterShape(1, 3, 4, 1_000_000_000L, 1, 2, 200, 100);
+    private static final ClusterShape SHAPE = new ClusterShape(1, 3, 4, 1_000_000_000L, 1, 2, 200, false);
     private static final Replication BOTH = TestClusters.perDatacenter("old1", 3, "new1", 3);
 
     private boolean wasRecreated;

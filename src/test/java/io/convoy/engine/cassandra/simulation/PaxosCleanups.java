@@ -14,7 +14,9 @@ record PaxosCleanups(SimulatedCluster cluster) {
     static final String SKIPPED_KEYSPACES = "SkipPaxosRepairOnTopologyChangeKeyspaces";
     static final String VARIANT = "paxos_variant";
 
-    private static final double MILLIS_PER_CLEANUP = 1;
+    /** This is the processor time of each replica, as measured on 5.0.9. */
+    private static final double MILLIS_PER_CLEANUP = 20;
+
     private static final Duration SHORTEST_TIME = Duration.ofSeconds(1);
 
     Operation<Optional<String>> runBefore(Server server, Supplier<Operation<Optional<String>>> rebuild) {

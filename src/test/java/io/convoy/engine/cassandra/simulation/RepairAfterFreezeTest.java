@@ -21,7 +21,7 @@ class RepairAfterFreezeTest {
     @ParameterizedTest
     @ValueSource(ints = {7, 9, 13})
     void aJobWaitsNoLongerThanTheLongestFreeze(int seed) {
-        ClusterShape shape = new ClusterShape(1, 3, 4, (300 + 20L * seed) * 1_000_000_000, 1, 2, 200, 100);
+        ClusterShape shape = new ClusterShape(1, 3, 4, (300 + 20L * seed) * 1_000_000_000, 1, 2, 200, false);
         try (BusyCassandraWorld world = new BusyCassandraWorld(shape, seed)) {
             SimulatedCluster cluster = world.simulated;
             LongMove move = new LongMove(world.beans, world, LongMove.ALWAYS, FIVE_MINUTES);

@@ -27,7 +27,11 @@ record RepairRequest(ServerRing ring, Server coordinator, String keyspace, Map<?
         if (isSet("pullRepair") && list("hosts").stream().distinct().count() != 2) {
             throw refuse("Pull repair can only be performed between two hosts.");
         }
-        if (isSet("incremental") || !"parallel".equals(options.get("parallelism")) || !options.containsKey("ranges")) {
+        boolean isPreview = list("previewKind").stream().anyMatch(kind -> !kind.equals("NONE"));
+        if (isPreview
+                || isSet("incremental")
+                || !"parallel".equals(options.get("parallelism"))
+                || !options.containsKey("ranges")) {
             throw new AssertionError("The simulation has no repair with " + options);
         }
     }

@@ -12,10 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The repairs and previews of a simulated cluster. A node builds one Merkle tree after another. */
+/** The repairs of a simulated cluster. A node builds one Merkle tree after another. */
 final class Repairs {
 
     static final double VALIDATION_BYTES_PER_SECOND = 32 << 20;
@@ -34,8 +33,6 @@ final class Repairs {
 
     private static final double STREAMED_BYTES_PER_ROW = 16 << 10;
     private static final int OVERLOAD_FACTOR = 16;
-    private static final int LEAVES_PER_RANGE = 1 << 15;
-    private static final int PRINTED_RANGES = 30;
 
     /** For each datacenter, the bytes that its nodes have validated as the receivers of repairs, even if a stream then failed. */
     private final Map<String, Double> bytesValidated = new TreeMap<>();
@@ -88,10 +85,6 @@ final class Repairs {
             return request.isSet("pullRepair") ? List.of(request.coordinator()) : replicas;
         }
 
-        boolean isPreview() {
-            return "ALL".equals(request.options().get("previewKind"));
-        }
-
         void report(String... status) {
             request.coordinator().repairs.put(number, List.of(status));
         }
@@ -105,6 +98,9 @@ final class Repairs {
     int start(Server coordinator, String keyspace, Map<?, ?> options) {
         RepairRequest request = new RepairRequest(ring, coordinator, keyspace, options);
         request.requireValidOptions();
+        if (request.isSet("pullRepair")) {
+            cluster.allowance.recordPull(coordinator.datacenter);
+        }
         Command command = new Command(request);
         command.sessions.entrySet().stream()
                 .flatMap(session -> request.findFailure(session.getKey(), session.getValue()).stream())
@@ -115,7 +111,7 @@ final class Repairs {
 
     private void validate(Command command) {
         boolean isPaxosOnly = command.request.isSet("paxosOnly");
-        if (!isPaxosOnly && !command.isPreview()) {
+        if (!isPaxosOnly) {
             command.sessions.forEach((replicas, spans) -> compareTrees(command, replicas, spans));
         }
         command.isSlow = command.startedAt.isBefore(overloadedUntil);
@@ -198,7 +194,7 @@ final class Repairs {
             arrivals.forEach(Runnable::run);
             recordTransfers(command);
             running.remove(command);
-            command.report("COMPLETED", command.isPreview() ? preview(command) : "Repair completed successfully");
+            command.report("COMPLETED", "Repair completed successfully");
         });
     }
 
@@ -235,7 +231,7 @@ final class Repairs {
     Optional<Instant> findNextCompletion() {
         return running.stream()
                 .map(command -> command.endsAt.plusMillis(
-                        cluster.shape.isSampled()
+                        cluster.shape.hasCoarseClock()
                                 ? command.startedAt.until(command.endsAt, ChronoUnit.MILLIS) / LATENESS_DIVISOR
                                 : 0))
                 .min(Comparator.naturalOrder());
@@ -244,32 +240,6 @@ final class Repairs {
     /** Counts the passes of the datacenter with the most. One pull of the data of each of its replicas is one pass. */
     double countPasses(double bytesOfOneCopy) {
         return bytesValidated.values().stream().reduce(0.0, Math::max) / cluster.replicas / bytesOfOneCopy;
-    }
-
-    private String preview(Command command) {
-        Map<String, List<Span>> leaves = new TreeMap<>();
-        command.sessions.forEach((replicas, spans) -> spans.forEach(span -> {
-            long width = Math.max(1, Long.divideUnsigned(span.right() - span.left(), LEAVES_PER_RANGE));
-            cluster.rows
-                    .listIn(command.request.keyspace(), span)
-                    .filter(row -> command.tables.contains(row.table) && row.differsAmong(replicas))
-                    .filter(row -> !row.table.hasCounters())
-                    .forEach(row -> leaves.computeIfAbsent(row.table.name(), key -> new ArrayList<>())
-                            .add(new Span(row.token - width, row.token)));
-        }));
-        return describePreview(command.request.keyspace(), leaves);
-    }
-
-    private static String describePreview(String keyspace, Map<String, List<Span>> leaves) {
-        return leaves.isEmpty()
-                ? "Previewed data was in sync"
-                : leaves.entrySet().stream()
-                        .map(table -> keyspace + "." + table.getKey() + " - "
-                                + table.getValue().size() + " ranges, 1 sstables, 1KiB bytes\n    Mismatching ranges: "
-                                + table.getValue().stream()
-                                        .limit(PRINTED_RANGES)
-                                        .toList())
-                        .collect(Collectors.joining("\n", "Preview complete\n", ""));
     }
 
     Stream<String> listKeyspacesCoordinatedBy(Server server) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OnVirtualTime.class)
 class RestartedConvoyTest {
 
-    private static final ClusterShape SHAPE = new ClusterShape(1, 3, 4, 1_000_000_000L, 1, 2, 200, 100);
+    private static final ClusterShape SHAPE = new ClusterShape(1, 3, 4, 1_000_000_000L, 1, 2, 200, false);
 
     @Test
     void aRestartAtTheLastDecommissionReachesTheNewNodes() {

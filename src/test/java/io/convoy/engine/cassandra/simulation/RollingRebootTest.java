@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(OnVirtualTime.class)
 class RollingRebootTest {
 
-    private static final ClusterShape SHAPE = new ClusterShape(1, 3, 256, 4_000_000_000_000L, 1, 2, 200, 100);
+    private static final ClusterShape SHAPE = new ClusterShape(1, 3, 256, 4_000_000_000_000L, 1, 2, 200, false);
 
     /** As many reboots as in a ring of 120 nodes. They take 14 hours. */
     private static final int REBOOTS = 120;

@@ -2,7 +2,9 @@ package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,12 @@ final class SampleRow {
     int tombstones;
 
     boolean failsRepairs;
+
+    /** When a fault has last destroyed one of its copies or hints. */
+    Instant damagedAt = Instant.MIN;
+
+    /** When each node has last lost its copy to a fault. */
+    final Map<Server, Instant> lostCopies = new HashMap<>();
 
     SampleRow(Table table, long token) {
         this.table = table;

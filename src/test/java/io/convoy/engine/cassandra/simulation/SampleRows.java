@@ -155,13 +155,13 @@ final class SampleRows {
         sync();
         for (LogEntry entry : unsynced) {
             if (entry.server().equals(server) && entry.row().cells.replace(server, entry.after(), entry.before())) {
-                markDamaged(entry.row());
+                recordLostCopy(entry.row(), server);
             }
         }
     }
 
     void loseDisk(Server server) {
-        listAll().filter(row -> row.cells.remove(server) != null).forEach(this::markDamaged);
+        listAll().filter(row -> row.cells.remove(server) != null).forEach(row -> recordLostCopy(row, server));
     }
 
     /** Compacts a node's files, which purges its old tombstones. */
@@ -172,9 +172,10 @@ final class SampleRows {
         });
     }
 
-    /** Deletes the rows that a node no longer owns. */
-    void cleanUp(Server server, String keyspace) {
+    /** Deletes the rows that a node no longer owns, from these tables or, without any, from all. */
+    void cleanUp(Server server, String keyspace, List<String> tables) {
         listIn(keyspace, Span.RING)
+                .filter(row -> tables.isEmpty() || tables.contains(row.table.name()))
                 .filter(row -> !ring.listReplicas(keyspace, row.token).contains(server))
                 .forEach(row -> {
                     row.cells.remove(server);
@@ -200,7 +201,13 @@ final class SampleRows {
         return Objects.requireNonNull(byKeyspace.get(row.table.keyspace())).containsKey(row.token);
     }
 
+    private void recordLostCopy(SampleRow row, Server server) {
+        row.lostCopies.put(server, VirtualTime.now());
+        markDamaged(row);
+    }
+
     void markDamaged(SampleRow row) {
+        row.damagedAt = VirtualTime.now();
         changed.add(row);
         damaged.add(row);
     }

@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 
@@ -29,6 +31,11 @@ public final class SimulatedCluster {
     final ServerRing ring;
     final SampleRows rows;
     final Streams streams;
+    final PassAllowance allowance = new PassAllowance(this);
+
+    /** The tables whose deleted rows the operator has accepted by name, as {@code keyspace.table}. */
+    final Set<String> acceptedRevivals = new HashSet<>();
+
     final Repairs repairs;
     final Hints hints;
     final HintBacklogs backlogs;
@@ -126,9 +133,9 @@ public final class SimulatedCluster {
         });
     }
 
-    /** Rounds the time of a sampled cluster without bias, so that one poll sees many operations end. */
+    /** Rounds a time to the coarse clock without bias, so that one poll sees many operations end. */
     Instant coarsen(Instant time) {
-        return shape.isSampled()
+        return shape.hasCoarseClock()
                 ? Instant.ofEpochSecond(
                         (time.getEpochSecond() + ring.random.nextInt(COARSE_SECONDS)) / COARSE_SECONDS * COARSE_SECONDS)
                 : time;
@@ -152,7 +159,7 @@ public final class SimulatedCluster {
                         next.stream(),
                         streams
                                 .findNextCompletion()
-                                .map(end -> shape.isSampled()
+                                .map(end -> shape.hasCoarseClock()
                                         ? end.truncatedTo(ChronoUnit.MINUTES).plusSeconds(60)
                                         : end)
                                 .stream())

@@ -195,7 +195,8 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
         if (name.equals("LiveSSTableCount")) {
             return cluster.rows
                     .listIn(keyspace, Span.RING)
-                    .filter(row -> row.cells.containsKey(server))
+                    .filter(row ->
+                            row.cells.containsKey(server) && row.table.name().equals(scope))
                     .count();
         }
         if (parsed.type().equals("ClientRequest")) {
@@ -273,7 +274,10 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                         Duration.ofSeconds((long) (sizeOn(server, (String) arguments[6]) / CHECKSUM_BYTES_PER_SECOND)),
                         () -> {});
             case "forceKeyspaceCleanup" ->
-                cluster.block(server, Duration.ofSeconds(1), () -> cluster.rows.cleanUp(server, (String) arguments[0]));
+                cluster.block(
+                        server,
+                        Duration.ofSeconds(1),
+                        () -> cluster.rows.cleanUp(server, (String) arguments[0], List.of((String[]) arguments[1])));
             case "takeSnapshot" ->
                 cluster.block(
                         server, Duration.ofSeconds(5), () -> server.wasSnapshotted |= sizeOn(server, "data1") > 0);

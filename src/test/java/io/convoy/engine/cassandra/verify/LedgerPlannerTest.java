@@ -102,7 +102,7 @@ class LedgerPlannerTest {
         Set<String> nodes = Set.copyOf(ring.addresses());
         RepairClusterSnapshot snapshot = new RepairClusterSnapshot(
                 unused, unused.connectToAnyNode(), ring, nodes, Map.of(), new RepairCommandCache());
-        return new LedgerPlanner(snapshot, SHOP, nodes, nodes, PartSelection.ALL, Optional.empty())
+        return new LedgerPlanner(snapshot, SHOP, nodes, nodes, Optional.empty())
                 .plan(
                         createRanges(rangeCount),
                         () -> SIZE,

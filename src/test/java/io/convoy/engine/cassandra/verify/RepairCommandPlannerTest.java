@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RepairCommandPlannerTest {
 
@@ -66,7 +67,7 @@ class RepairCommandPlannerTest {
 
     @Test
     void largeCommandsUseTheirNodesExclusivelyAndSmallOnesShareThem() {
-        RepairLoadTracker loads = new RepairLoadTracker(RepairCommand.Kind.PREVIEW);
+        RepairLoadTracker loads = new RepairLoadTracker(RepairCommand.Kind.REPAIR);
         loads.add(command(3 * GIBIBYTE, "a", "b", "c"));
 
         assertThat(loads.canAdmit(command(2 * GIBIBYTE, "c", "d", "e"))).isFalse();
@@ -74,26 +75,10 @@ class RepairCommandPlannerTest {
         assertThat(loads.canAdmit(command(100 * GIBIBYTE, "d", "e", "f"))).isTrue();
     }
 
-    @Test
-    void aCoordinatorCountsAllTreesAndEveryOtherReplicaOnlyItsOwn() {
-        Set<String> replicas = nodes(12);
-        RepairLoadTracker loads = new RepairLoadTracker(RepairCommand.Kind.PREVIEW);
-
-        Stream<Integer> admitted = replicas.stream().limit(3).map(coordinator -> {
-            RepairCommand command = new RepairCommand(coordinator, "orders", List.of(), replicas, 0, 240);
-            int count = 0;
-            for (; loads.canAdmit(command); count++) {
-                loads.add(command);
-            }
-            return count;
-        });
-
-        assertThat(admitted).containsExactly(3, 3, 0);
-    }
-
-    @Test
-    void aNodeCoordinatesOnlyOneRealRepairAtATime() {
-        RepairLoadTracker loads = new RepairLoadTracker(RepairCommand.Kind.REPAIR);
+    @ParameterizedTest
+    @EnumSource(names = {"REPAIR", "PULL"})
+    void aNodeCoordinatesOnlyOneRealRepairAtATime(RepairCommand.Kind kind) {
+        RepairLoadTracker loads = new RepairLoadTracker(kind);
         loads.add(command(0, "a", "b", "c"));
 
         assertThat(loads.canAdmit(command(0, "a", "b", "c"))).isFalse();

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.StepId;
+import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.notes.GateBriefing;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -16,6 +19,7 @@ import io.convoy.program.cost.TestPrices;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +42,29 @@ class GateHandlerTest {
         assertThat(poll("057-confirm-new-brokers", "client:batch")).isInstanceOf(Outcome.Blocked.class);
         assertThat(poll("090-cutover", "gate:confirm-new-brokers")).isInstanceOf(Outcome.Blocked.class);
         assertThatThrownBy(() -> poll("090-cutover", "gate:cutover")).isInstanceOf(Refusal.class);
+    }
+
+    @Test
+    void aGateAndThePointOfNoReturnShowTheirBriefingAndKeepItAsEvidence() {
+        RunNotes notes = JsonNotes.empty();
+        new GateBriefing(List.of("A node was lost")).saveTo(notes, "ask", "data");
+
+        for (Optional<String> answer : List.of(Optional.<String>empty(), Optional.of("yes"))) {
+            StepContext context = new StepContext(
+                    StepDriver.RUN,
+                    new StepId("010-ask"),
+                    RunState.Direction.FORWARD,
+                    TestClusters.orders(),
+                    1,
+                    Instant.EPOCH,
+                    Instant.EPOCH,
+                    answer,
+                    notes);
+            assertThat(List.of(
+                            new GateHandler().advance(new GeneralStep.Gate("Ready?"), context),
+                            new PointOfNoReturnHandler().advance(new GeneralStep.PointOfNoReturn("Sure?"), context)))
+                    .allSatisfy(outcome -> assertThat(outcome).asString().contains("A node was lost"));
+        }
     }
 
     private static Outcome poll(String step, String waiver) throws IOException {
