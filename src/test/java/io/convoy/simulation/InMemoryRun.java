@@ -222,6 +222,10 @@ final class InMemoryRun implements RunTriggers {
         return Optional.ofNullable(answers.get(gate)).map(Answer::at);
     }
 
+    void withdraw(ConfirmationStore.GateId gate) {
+        answers.remove(gate);
+    }
+
     void confirm(ConfirmationStore.GateId gate, String comment, Actor actor, Instant now) {
         answers.putIfAbsent(gate, new Answer(comment + " (" + actor.name() + ")", now));
     }

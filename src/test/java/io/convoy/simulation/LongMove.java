@@ -265,7 +265,8 @@ public final class LongMove {
         changedAt = VirtualTime.now();
         Position position = convoy.position();
         convoy.get(Trace.class).record("the operator answers " + step.id());
-        world.act(position);
+        boolean isReturn = isAskedToReturnClients();
+        world.act(isReturn ? new Position(position.plan(), position.step(), RunState.Direction.BACK) : position);
         if (isGate(step)) {
             convoy.submit(
                     () -> convoy.get(RunService.class).confirmStep(id, step.id(), "done", SimulatedConvoy.OPERATOR));
@@ -274,8 +275,16 @@ public final class LongMove {
         ClientDowntime.findAt(position.plan().steps(), position.step()).ifPresent(downtime -> {
             Instant stop = stoppedAt.orElse(VirtualTime.now());
             longestDowntime = max(longestDowntime, since(stop));
-            stoppedAt = position.step() == downtime.start() ? Optional.empty() : Optional.of(stop);
+            stoppedAt = isReturn || position.step() == downtime.start() ? Optional.empty() : Optional.of(stop);
         });
+    }
+
+    private boolean isAskedToReturnClients() {
+        return convoy.get(RunService.class)
+                .findRequest(tables.current())
+                .flatMap(OperatorRequest::title)
+                .filter("Start the clients again on the old nodes"::equals)
+                .isPresent();
     }
 
     private void skipIdlePolls(Attempt attempt) {

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Checks in the audit log that each attempt at a migration step starts once and ends at most once, that a step
- * completes at most once, and that a run executes one step at a time.
+ * completes at most once unless its downtime is cancelled, and that a run executes one step at a time.
  */
 final class AttemptSequenceRule implements HistoryRule {
 
@@ -19,8 +19,14 @@ final class AttemptSequenceRule implements HistoryRule {
      * The audit actions that end an attempt. {@code step.limit} means that the step exceeded its time limit. An action
      * gets the suffix {@code .last} if it also ends the run.
      */
-    private static final Set<String> END_ACTIONS =
-            Set.of("step.done", "step.undone", "step.failed", "step.gave-up", "step.limit");
+    private static final Set<String> END_ACTIONS = Set.of(
+            "step.done",
+            "step.undone",
+            "step.failed",
+            "step.gave-up",
+            "step.limit",
+            "downtime.cancelled",
+            "downtime.clients-returned");
 
     @Override
     public String name() {

@@ -71,6 +71,8 @@ final class RunReplayer {
                         .recordSuccess(event);
             case "step.undone" ->
                 run.attemptsAt(event.detailText("step"), RecordedDirection.BACK).recordSuccess(event);
+            case "downtime.cancelled" -> run.recordCancelledDowntime();
+            case "downtime.clients-returned" -> run.recordReturnedClients(event);
             case "step.failed" ->
                 run.currentAttemptsAt(event.detailText("step")).recordFailure();
             case "step.gave-up", "step.limit" -> applyGiveUp(event, run);
@@ -88,6 +90,7 @@ final class RunReplayer {
     }
 
     private void applyStepStart(HistoryEvent event, ReplayedRun run) {
+        run.followDowntime(event);
         run.attemptsAt(event.detailText("step"), event.direction())
                 .recordStart(event.details().path("attempt").asLong());
         if (event.direction() == RecordedDirection.BACK) {

@@ -31,7 +31,8 @@ public record RecordedDowntime(String stop, String start, Duration longest) {
      * entries of the run must show that the clients were asked to stop and have not started since.
      */
     public static boolean isContinuedBy(HistoryEvent event, ReplayedRun run) {
-        return of(event).filter(downtime -> downtime.isUnderWay(run)).isPresent();
+        return !(run.haveClientsReturned() && event.direction() == RecordedDirection.FORWARD)
+                && of(event).filter(downtime -> downtime.isUnderWay(run)).isPresent();
     }
 
     private boolean isUnderWay(ReplayedRun run) {

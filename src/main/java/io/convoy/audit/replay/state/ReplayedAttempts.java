@@ -55,4 +55,9 @@ public final class ReplayedAttempts {
         open = false;
         completedBy = Optional.of(event.describeEntry());
     }
+
+    void recordCancellation() {
+        open = false;
+        completedBy = Optional.empty();
+    }
 }

@@ -2,8 +2,10 @@ package io.convoy.audit.replay.state;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An active run (the execution of one cluster's migration plan) as reconstructed from the audit entries replayed so
@@ -23,6 +25,11 @@ public final class ReplayedRun {
     private Optional<String> rollbackStartedBy = Optional.empty();
 
     private boolean pastPointOfNoReturn;
+
+    /** The steps of the current downtime that have begun going forward. */
+    private final Set<String> downtimeSteps = new HashSet<>();
+
+    private boolean haveClientsReturned;
 
     /**
      * The facts that the audit log recorded when the run was allowed to start.
@@ -156,5 +163,30 @@ public final class ReplayedRun {
         return attemptsByStep.values().stream()
                 .filter(other -> other != attempts && other.direction() == attempts.direction() && other.isOpen())
                 .findFirst();
+    }
+
+    public void followDowntime(HistoryEvent stepStart) {
+        haveClientsReturned = false;
+        if (RecordedDowntime.of(stepStart).isPresent() && stepStart.direction() == RecordedDirection.FORWARD) {
+            downtimeSteps.add(stepStart.detailText("step"));
+        } else {
+            downtimeSteps.clear();
+        }
+    }
+
+    /** Allows the steps of the current downtime, and no others, to begin again. */
+    public void recordCancelledDowntime() {
+        downtimeSteps.forEach(
+                step -> attemptsAt(step, RecordedDirection.FORWARD).recordCancellation());
+    }
+
+    public void recordReturnedClients(HistoryEvent event) {
+        attemptsAt(event.detailText("step"), RecordedDirection.FORWARD).recordCancellation();
+        haveClientsReturned = true;
+    }
+
+    /** Returns whether no step has begun since the clients of a cancelled downtime started again. */
+    boolean haveClientsReturned() {
+        return haveClientsReturned;
     }
 }

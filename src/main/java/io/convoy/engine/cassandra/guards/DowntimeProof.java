@@ -3,17 +3,19 @@ package io.convoy.engine.cassandra.guards;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.convoy.common.base.DurationText;
+import io.convoy.common.base.StepId;
 import io.convoy.engine.cassandra.baseline.HintCounters;
 import io.convoy.engine.cassandra.baseline.LossEvent;
 import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.verify.FinishTransactionsHandler;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.condition.CassandraCode;
-import io.convoy.migration.execution.guard.ClientGateProof;
+import io.convoy.migration.execution.guard.DowntimeBound;
 import io.convoy.migration.execution.guard.NestedStep;
 import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -21,7 +23,9 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepRole;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -41,9 +45,10 @@ import java.util.function.BiFunction;
  * </ol>
  *
  * <p>The proof holds as soon as the clients are said to be down, because any further wait would prolong the downtime.
+ * From then on, a {@link DowntimeWatch} applies the bound.
  */
 @Singleton
-final class DowntimeProof implements ClientGateProof {
+final class DowntimeProof implements DowntimeBound {
 
     private static final NoteKey<FinishTransactionsHandler.PaxosRepairMemory> REHEARSAL_KEY =
             new NoteKey<>("downtime-rehearsal", FinishTransactionsHandler.PaxosRepairMemory.class);
@@ -128,12 +133,51 @@ final class DowntimeProof implements ClientGateProof {
 
             case PREPARED, ASKED ->
                 areNodesRestarting
-                        ? Optional.of(Outcome.waiting(
+                        ? Optional.of(Outcome.countingDown(
                                 "Nodes are restarting one after another, which would prolong the downtime. Convoy waits until none has restarted for "
                                         + format(RollingRestart.LONGEST_INTERVAL),
-                                Duration.ofMinutes(1)))
-                        : judge(position, state, context);
+                                Duration.ofMinutes(1),
+                                context.now()))
+                        : new DowntimeWatch(clusterAccess, position, context)
+                                .awaitRecovery()
+                                .or(() -> judge(position, state, context));
         };
+    }
+
+    /** The steps of an amendment must not be repeated. */
+    @Override
+    public boolean allowsCancellation(Position position) {
+        List<PlannedStep> steps = position.plan().steps();
+        return PlanQueries.findPassBudget(position.plan()).isPresent()
+                && ClientDowntime.findAt(steps, position.step())
+                        .filter(downtime -> steps.subList(downtime.stop(), downtime.start()).stream()
+                                .noneMatch(StepRole.IN_AMENDMENT::matches))
+                        .isPresent();
+    }
+
+    @Override
+    public boolean areClientsStopping(ClientGate gate, StepContext context) {
+        return context.notes()
+                        .find(noteKey(context))
+                        .filter(state -> state.stage() == Stage.ASKED)
+                        .isPresent()
+                && (context.confirmation().isPresent()
+                        || ApplicationCutover.hasAnyActed(context)
+                        || gate.step() instanceof GeneralStep.Webhook);
+    }
+
+    @Override
+    public Optional<String> decideCancellation(Position position, StepContext context, Outcome outcome) {
+        DowntimeWatch watch = new DowntimeWatch(clusterAccess, position, context);
+        Optional<String> reason = watch.findOverrun(outcome);
+        if (reason.isPresent()) {
+            StepId stop = watch.findStop();
+            watch.reset(Duration.ZERO);
+            context.notes().remove(PREPARATION_KEY.child(stop));
+            new GateBriefing(List.of(reason.get())).saveTo(context.notes(), stop.word());
+            new GateBriefing(List.of()).saveTo(context.notes(), stop.word(), MissedWritesProof.NAME);
+        }
+        return reason;
     }
 
     private static RollingRestart observeRestarts(StepContext context) {
@@ -169,6 +213,7 @@ final class DowntimeProof implements ClientGateProof {
                 .estimateInDowntime(
                         ClientCutover.find(position).orElseThrow().toRequest(PassRule.Occasion.WAIVED_CUTOVER));
         Duration expected = OBSERVATION_TIME.plus(state.rehearsal()).plus(passTime);
+        new DowntimeWatch(clusterAccess, position, context).reset(expected);
         Optional<Duration> exceeded = findExceededBound(expected, context);
         String estimate = "Expected downtime: " + format(expected) + ", plus the time to stop and start the clients ("
                 + format(OBSERVATION_TIME) + " to watch for clients and hints, " + format(state.rehearsal())
@@ -209,7 +254,7 @@ final class DowntimeProof implements ClientGateProof {
                 .findFirst();
     }
 
-    private static String format(Duration duration) {
+    static String format(Duration duration) {
         return DurationText.format(duration.plusMillis(999).truncatedTo(ChronoUnit.SECONDS));
     }
 

@@ -144,7 +144,18 @@ if (!doubted.isEmpty() && listSilentNodes().stream().noneMatch(peer -> peer.data
 
 /** Estimates the passes that would be due if the clients stopped now. */
     Duration estimateInDowntime(PassRequest request) {
-        return listDue(request, Optional.of(context.now())).stream()
+        return estimate(listDue(request, Optional.of(context.now())));
+    }
+
+    /** Estimates the due passes that can run while the clients work, and returns empty if there is none. */
+    Optional<Duration> estimateDue(PassRequest request) {
+        return Optional.of(listDue(request, Optional.empty()))
+                .filter(due -> !due.isEmpty())
+                .map(Passes::estimate);
+    }
+
+    private static Duration estimate(List<Pass> passes) {
+        return passes.stream()
                 .map(pass -> WorkRates.DEFAULT.estimatePulls(pass.bytesPerNode()))
                 .reduce(Duration.ZERO, Duration::plus);
     }

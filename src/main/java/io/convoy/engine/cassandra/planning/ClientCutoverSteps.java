@@ -13,6 +13,7 @@ import io.convoy.migration.plan.model.GeneralStep.Gate;
 import io.convoy.migration.plan.model.GeneralStep.Webhook;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepDraft;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -149,7 +150,10 @@ final class ClientCutoverSteps {
                         + ". Convoy first rehearses its part, and shows the expected downtime with the question."
                         + findLongestDowntime()
                                 .map(bound -> " It does not ask while that is above " + bound + ".")
-                                .orElse(""))
+                                .orElse("")
+                        + " If a fault would prolong the downtime beyond " + DurationText.format(findBound())
+                        + " before any client is asked to start on " + target + ", the clients start on " + source
+                        + " again, and are asked to stop once more later.")
                 .undoneBy(createStartClientsGate(source), "The clients start on " + source + " again.");
     }
 
@@ -228,6 +232,14 @@ final class ClientCutoverSteps {
                 .target()
                 .flatMap(planned -> planned.clients().longestDowntime())
                 .map(DurationText::format);
+    }
+
+    private Duration findBound() {
+        return migration
+                .cluster()
+                .target()
+                .flatMap(planned -> planned.clients().longestDowntime())
+                .orElse(VerifyDatacenter.DOWNTIME_BOUND);
     }
 
     private String clusterName() {

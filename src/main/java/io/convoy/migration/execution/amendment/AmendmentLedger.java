@@ -21,6 +21,7 @@ import io.convoy.migration.execution.store.AmendmentStore;
 import io.convoy.migration.execution.store.AmendmentStore.EntryRequest;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
+import io.convoy.migration.plan.model.ClientGate;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
@@ -93,6 +94,7 @@ class AmendmentLedger {
         if (pending.filter(old -> old.proposal().changes().equals(draft.changes())
                         && old.authors().containsAll(listImporters(inputs)))
                 .flatMap(old -> findContinuation(old, position))
+                .filter(next -> !isBehindStopGate(next, draft))
                 .isPresent()) {
             return pending;
         }
@@ -237,6 +239,17 @@ class AmendmentLedger {
                     + ". To see what the run needs now: convoy amend " + run.cluster());
         }
         return amendment;
+    }
+
+    /** Work that was proposed during a downtime belongs before the stop once that downtime has been cancelled. */
+    private static boolean isBehindStopGate(Position continuation, AmendmentDraft draft) {
+        return isAtStopGate(continuation) && !isAtStopGate(draft.amended());
+    }
+
+    private static boolean isAtStopGate(Position position) {
+        return position.findClientGate()
+                .filter(gate -> gate.action() == ClientGate.Action.STOP)
+                .isPresent();
     }
 
     private Optional<Position> findContinuation(Amendment amendment, Position position) {

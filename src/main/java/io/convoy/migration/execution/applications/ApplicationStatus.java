@@ -64,6 +64,16 @@ public record ApplicationStatus(
                 .toList();
     }
 
+    /** Makes the step ask its applications anew. No earlier answer or proof counts for the next question. */
+    public static void withdrawQuestions(RunNotes notes, StepId step, Instant now) {
+        listAll(notes).stream()
+                .filter(status -> status.isAt(step, RunState.Direction.FORWARD) && status.question.isPresent())
+                .forEach(status -> status.withQuestion(Optional.empty())
+                        .withDetail("The downtime was cancelled")
+                        .withState(State.WAITING, now)
+                        .saveTo(notes));
+    }
+
     void saveTo(RunNotes notes) {
         notes.put(KEY.child(application), this);
     }

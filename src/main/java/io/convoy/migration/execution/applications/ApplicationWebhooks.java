@@ -12,7 +12,6 @@ import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.webhook.delivery.HookEvent;
 import io.convoy.migration.webhook.delivery.HookReceiver;
 import io.convoy.migration.webhook.delivery.WebhookAnswer;
-import io.convoy.migration.webhook.delivery.WebhookCall;
 import io.convoy.migration.webhook.delivery.WebhookCaller;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -155,12 +154,7 @@ class ApplicationWebhooks {
 
     private static HookEvent toRequest(ApplicationStatus status, StepContext context) {
         ApplicationQuestion question = status.question().orElseThrow();
-        return new WebhookCall(
-                        context.cluster().name(),
-                        context.run(),
-                        context.step(),
-                        context.direction().name().toLowerCase(Locale.ROOT),
-                        question.text())
+        return context.toWebhookCall(question.text())
                 .toApplicationEvent(
                         status.application(),
                         question.number(),

@@ -6,6 +6,7 @@ import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.Transience;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.GateClosure;
@@ -16,6 +17,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.PollMode;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.quarkus.arc.All;
@@ -56,7 +58,12 @@ public class ClientGates {
             return Optional.empty();
         }
         boolean wasOpen = wasOpen(attempt);
-        Optional<Outcome> closed = findClosure(gate.get(), wasOpen, attempt, position, context);
+        Optional<DowntimeBound> bound = findBound(position, context);
+        // Stopped clients wait at the later steps, where the bound applies. The start gate checks the proofs again.
+        Optional<Outcome> closed = bound.filter(found -> found.areClientsStopping(gate.get(), context))
+                        .isPresent()
+                ? Optional.empty()
+                : findClosure(gate.get(), wasOpen, attempt, position, context);
         if (wasOpen
                 && InterruptionCause.CLOSED_GATE.selectMode(gate.get().step().workToWindDown()) == PollMode.WIND_DOWN) {
             closed.map(ClientGates::toInterruption).ifPresent(context.windDown()::request);
@@ -65,7 +72,20 @@ public class ClientGates {
         }
         // The opening is stored before the handler acts, so that a failed or lost webhook call cannot leave the gate
         // recorded as one that has never asked.
-        return attempt.findGateClosure().map(closure -> Outcome.waiting("The gate opens", Duration.ZERO));
+        boolean opens = attempt.findGateClosure().isPresent() || (bound.isPresent() && !wasOpen);
+        return opens ? Optional.of(Outcome.waiting("The gate opens", Duration.ZERO)) : Optional.empty();
+    }
+
+    /** Returns the bound of the step's downtime. A restored run has none, because it cannot know where its clients have been. */
+    public Optional<DowntimeBound> findBound(Position position, StepContext context) {
+        return proofs.stream()
+                .filter(DowntimeBound.class::isInstance)
+                .map(DowntimeBound.class::cast)
+                .filter(bound -> position.direction() == RunState.Direction.FORWARD
+                        && bound.allowsCancellation(position)
+                        && !RestoredRecord.existsIn(context.notes())
+                        && !StepObjections.isOverruled(context, new GateClosure(bound.name(), false).toObjection()))
+                .findFirst();
     }
 
     private static boolean wasOpen(Attempt attempt) {

@@ -28,6 +28,10 @@ public record StepOverride(String reason, String by, boolean applied) {
         notes.put(noteKey(step, direction), this);
     }
 
+    public static void remove(RunNotes notes, StepId step, String direction) {
+        notes.remove(noteKey(step, direction));
+    }
+
     private static NoteKey<StepOverride> noteKey(StepId step, String direction) {
         return KEY.child(step, direction);
     }

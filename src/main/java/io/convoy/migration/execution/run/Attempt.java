@@ -151,9 +151,10 @@ public record Attempt(
                 counters);
     }
 
-    /** Returns a copy with the failure counters of the last of the previous attempts, if any. */
+    /** Returns a copy with the failure counters of the last of the previous attempts, if that has failed. */
     public Attempt inheritFailureCounters(List<Attempt> previousAttempts) {
         return previousAttempts.isEmpty()
+                        || previousAttempts.get(previousAttempts.size() - 1).isDone()
                 ? this
                 : withFailureCounters(previousAttempts.get(previousAttempts.size() - 1).setbacks);
     }
@@ -186,5 +187,9 @@ public record Attempt(
 
     public boolean isOpen() {
         return result.isEmpty();
+    }
+
+    public boolean isDone() {
+        return result.equals(Optional.of(Result.DONE));
     }
 }

@@ -4,6 +4,7 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.model.PlanOutline;
 import io.convoy.migration.plan.model.PlannedStep;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,13 @@ public record ClientDowntime(int stop, int start, Duration expected) {
 
     /** Like the other overload, for a real run with the given attempts at the step, in both directions. */
     public boolean isUnderWay(int index, Direction direction, List<Attempt> attempts) {
+        if (index == stop && direction == Direction.FORWARD && attempts.stream().anyMatch(Attempt::isDone)) {
+            return areClientsReturning(attempts)
+                    || attempts.get(attempts.size() - 1)
+                            .findGateClosure()
+                            .map(GateClosure::wasOpen)
+                            .orElse(true);
+        }
         return isUnderWay(
                 index,
                 direction,
@@ -75,6 +83,31 @@ public record ClientDowntime(int stop, int start, Duration expected) {
                                 .orElse(true)),
                 attempts.stream()
                         .filter(attempt -> attempt.direction() == Direction.FORWARD)
-                        .anyMatch(attempt -> attempt.result().equals(Optional.of(Attempt.Result.DONE))));
+                        .anyMatch(Attempt::isDone));
+    }
+
+    /**
+     * Returns whether a run that is at a stop step, going forward, starts the clients of a cancelled downtime on the old side. That step's
+     * completed attempts alternate between a stop and such a return.
+     */
+    public static boolean areClientsReturning(List<Attempt> attemptsAtStop) {
+        return attemptsAtStop.stream().filter(Attempt::isDone).distinct().count() % 2 == 1;
+    }
+
+    /** Returns whether the step has not begun since its downtime was cancelled, given all attempts of the run. */
+    public static boolean isCancelledAt(List<PlannedStep> steps, int index, List<Attempt> attempts) {
+        Optional<Instant> begun = attempts.stream()
+                .filter(attempt -> attempt.step().equals(steps.get(index).id()))
+                .map(Attempt::startedAt)
+                .max(Instant::compareTo);
+        return begun.isPresent()
+                && findAt(steps, index)
+                        .filter(downtime -> attempts.stream()
+                                .anyMatch(attempt -> attempt.step()
+                                                .equals(steps.get(downtime.stop).id())
+                                        && attempt.direction() == Direction.FORWARD
+                                        && attempt.number() > 1
+                                        && attempt.startedAt().isAfter(begun.get())))
+                        .isPresent();
     }
 }

@@ -27,6 +27,7 @@ public final class RollbackPolicy {
                         IntStream.range(state.step(), plan.steps().size())
                                 .filter(index -> attempts.stream().anyMatch(attempt -> attempt.step()
                                         .equals(plan.steps().get(index).id())))
+                                .filter(index -> !ClientDowntime.isCancelledAt(plan.steps(), index, attempts))
                                 .max()
                                 .orElse(state.step()));
     }

@@ -4,9 +4,12 @@ import io.convoy.common.base.DeletionProof;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.notes.CancelledDowntime;
 import io.convoy.migration.execution.notes.CopyHistory;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.webhook.delivery.WebhookCall;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -182,5 +185,20 @@ public record StepContext(
     /** Reports what the step has left to copy, for the plot of the copy rate. */
     public void recordBacklog(long amount, CopyHistory.CopyUnit unit) {
         CopyHistory.recordBacklog(notes, step, unit, amount, now);
+    }
+
+    /** Returns the step's request to a webhook. After a cancelled downtime, a receiver must not take it for one that it has served. */
+    public WebhookCall toWebhookCall(String purpose) {
+        Optional<CancelledDowntime> cancelled =
+                CancelledDowntime.find(notes, step).filter(any -> direction == RunState.Direction.FORWARD);
+        RunState.Direction asked =
+                cancelled.filter(CancelledDowntime::isReturning).isPresent() ? RunState.Direction.BACK : direction;
+        return new WebhookCall(
+                cluster.name(),
+                run,
+                step,
+                asked.name().toLowerCase(Locale.ROOT),
+                purpose,
+                cancelled.map(CancelledDowntime::count).orElse(0));
     }
 }

@@ -1,8 +1,10 @@
 package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Actor;
+import io.convoy.common.base.Refusal;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.notes.CancelledDowntime;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.replan.ReturnedBrokers;
 import io.convoy.migration.execution.run.Attempt;
@@ -51,6 +53,12 @@ public class RunAmender {
         Instant now = clock.instant();
         String name = "amendment " + amendment.number();
         StepId current = from.plan().steps().get(from.step()).id();
+        if (from.direction() == RunState.Direction.FORWARD
+                && CancelledDowntime.findReturning(noteStore.open(run.id()), current)
+                        .isPresent()) {
+            throw Refusal.conflict("The clients of " + run.cluster()
+                    + " are still stopped. Start them on the old nodes as the run asks, then approve " + name);
+        }
         Optional<Attempt> interrupted = store.listAttempts(run.id(), current, from.direction()).stream()
                 .filter(attempt -> attempt.isOpen()
                         && !to.plan().steps().get(to.step()).id().equals(current))

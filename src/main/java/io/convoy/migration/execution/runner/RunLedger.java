@@ -2,9 +2,13 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.RunId;
+import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.notes.CancelledDowntime;
+import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.LegacyWindDownNotes;
 import io.convoy.migration.execution.notes.RecordedWarning;
 import io.convoy.migration.execution.notes.StepOverride;
@@ -289,7 +293,10 @@ public class RunLedger {
     /** Stores the outcome of a handler call and schedules the next poll. */
     @Transactional
     public void settle(ClaimedStep claimedStep, Outcome outcome, Instant now) {
-        Settlement settlement = Settlement.of(claimedStep, outcome, policies.retryPolicy(), now);
+        Optional<DowntimeCancellation> cancellation = DowntimeCancellation.of(claimedStep);
+        Optional<Settlement> rewound = cancellation.flatMap(found -> found.settle(outcome, now));
+        Settlement settlement =
+                rewound.orElseGet(() -> Settlement.of(claimedStep, outcome, policies.retryPolicy(), now));
         scheduleNextPoll(claimedStep.run().id(), settlement.state(), now);
         store.writeState(
                 claimedStep
@@ -301,6 +308,9 @@ public class RunLedger {
                 settlement.state(),
                 now);
         saveStepMemory(claimedStep, outcome);
+        if (rewound.isPresent()) {
+            forgetDowntime(cancellation.orElseThrow(), outcome, now);
+        }
         RecordedWarning.recordNew(
                 claimedStep.notes(), claimedStep.run().conditions().list(), now);
         noteStore.save(claimedStep.run().id(), claimedStep.notes());
@@ -339,6 +349,30 @@ public class RunLedger {
             store.saveMemory(
                     claimedStep.run().id(), claimedStep.plannedStep().id(), claimedStep.direction(), memoryJson);
         }
+    }
+
+    /** Deletes what would let a step of a cancelled downtime pass again without its question or its proof. */
+    private void forgetDowntime(DowntimeCancellation cancellation, Outcome outcome, Instant now) {
+        RunId id = cancellation.claimedStep().run().id();
+        JsonNotes notes = cancellation.claimedStep().notes();
+        for (StepId step : cancellation.listSteps()) {
+            store.saveMemory(id, step, RunState.Direction.FORWARD, Optional.empty());
+            StepOverride.remove(notes, step, RunState.Direction.FORWARD.name());
+        }
+        confirmations.withdraw(new ConfirmationStore.GateId(id, cancellation.stop(), RunState.Direction.FORWARD));
+        ApplicationStatus.withdrawQuestions(notes, cancellation.stop(), now);
+        if (outcome instanceof Outcome.Done) {
+            CancelledDowntime.endReturn(notes, cancellation.stop());
+            new GateBriefing(List.of()).saveTo(notes, cancellation.stop().word());
+        }
+    }
+
+    /** Returns whether an operator has answered the step going forward, perhaps before it has asked. */
+    @Transactional
+    public boolean isConfirmed(RunId id, StepId step) {
+        return confirmations
+                .findComment(new ConfirmationStore.GateId(id, step, RunState.Direction.FORWARD))
+                .isPresent();
     }
 
     private void scheduleNextPoll(RunId id, RunState state, Instant now) {

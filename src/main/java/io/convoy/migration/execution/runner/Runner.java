@@ -135,7 +135,14 @@ public class Runner {
                 "step", claimedStep.plannedStep().id().value());
         ids.forEach(MDC::put);
         try {
-            PollResult result = callHandler(claimedStep);
+            Optional<DowntimeCancellation> cancellation = DowntimeCancellation.of(claimedStep);
+            PollResult polled = callHandler(claimedStep, cancellation);
+            PollResult result = cancellation
+                    .filter(found -> found.isPossibleAfter(polled.outcome())
+                            && !ledger.isConfirmed(claimedStep.run().id(), found.start()))
+                    .flatMap(found -> found.cancelIfDue(gates, () -> createContext(claimedStep), polled.outcome()))
+                    .map(outcome -> new PollResult(outcome, polled.findings()))
+                    .orElse(polled);
             result.findings()
                     .ifPresentOrElse(
                             findings -> settle(
@@ -159,14 +166,16 @@ public class Runner {
      * Calls the handler and turns any exception into an outcome, so that it fails the poll and not the run. Only
      * failures of Convoy's own database are rethrown: they do not count against the step, and the poll is repeated.
      */
-    private PollResult callHandler(ClaimedStep claimedStep) {
+    private PollResult callHandler(ClaimedStep claimedStep, Optional<DowntimeCancellation> cancellation) {
         try {
             StepContext context = createContext(claimedStep);
             Position position = Position.of(claimedStep.run(), claimedStep.plan());
             Outcome outcome = position.findCurrentStep().isEmpty()
                     ? checkRecord(position, context).orElseGet(() -> Outcome.done("The step has nothing to undo"))
-                    : streams.supervise(
-                            position, context, gatedContext -> checkAndAdvance(claimedStep, position, gatedContext));
+                    : streams.supervise(position, context, gatedContext -> cancellation
+                            .filter(DowntimeCancellation::isReturning)
+                            .map(found -> returnClients(found, gatedContext))
+                            .orElseGet(() -> checkAndAdvance(claimedStep, position, gatedContext)));
             return new PollResult(outcome, watchers.watch(position, context));
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
@@ -198,6 +207,20 @@ public class Runner {
                 .filter(prelude -> prelude.stage() == OrderedCheck.Stage.RECORD)
                 .flatMap(prelude -> prelude.check(position, context).stream())
                 .findFirst();
+    }
+
+    private Outcome returnClients(DowntimeCancellation cancellation, StepContext context) {
+        ClaimedStep claimedStep = cancellation.claimedStep();
+        if (RestoredRecord.existsIn(context.notes()) || ledger.isConfirmed(context.run(), cancellation.start())) {
+            return DowntimeCancellation.NOT_RETURNED;
+        }
+        return cancellation.returnClients(undo -> claimedStep
+                .override()
+                .map(override -> applyOverride(override, claimedStep))
+                .orElseGet(decorate(
+                        undo,
+                        context,
+                        () -> handlers.advance(undo.findCurrentStep().orElseThrow(), context, claimedStep.memory()))));
     }
 
     private Outcome checkAndAdvance(ClaimedStep claimedStep, Position position, StepContext context) {

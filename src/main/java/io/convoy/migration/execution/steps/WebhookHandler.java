@@ -12,7 +12,6 @@ import io.convoy.migration.webhook.delivery.WebhookCall;
 import io.convoy.migration.webhook.delivery.WebhookCaller;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.Locale;
 
 /** Calls the customer's webhook until it approves the step. */
 @Singleton
@@ -35,12 +34,7 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.DeferralCoun
 
     @Override
     public Outcome advance(Webhook step, StepContext context, StepMemory<DeferralCount> memory) {
-        WebhookCall call = new WebhookCall(
-                context.cluster().name(),
-                context.run(),
-                context.step(),
-                context.direction().name().toLowerCase(Locale.ROOT),
-                step.purpose());
+        WebhookCall call = context.toWebhookCall(step.purpose());
         WebhookAnswer answer = caller.call(new HookReceiver(step.url(), step.secret()), call);
         if (answer instanceof WebhookAnswer.NotYet) {
             memory.set(new DeferralCount(memory.get().map(DeferralCount::times).orElse(0) + 1));

@@ -29,6 +29,11 @@ public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow,
         }
     }
 
+    /** Deletes a confirmation, so that its step asks again. The audit log keeps it. */
+    public void withdraw(GateId gate) {
+        deleteById(toRowKey(gate));
+    }
+
     /** Identifies what an operator confirms: a step of a run, or its undo step. */
     public record GateId(RunId run, StepId step, Direction direction) {}
 

@@ -2,6 +2,7 @@ package io.convoy.migration.execution.store;
 
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.Run;
@@ -11,6 +12,7 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepRole;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,10 +92,11 @@ public record RunReport(Run run, List<StepReport> steps) {
 
         /**
          * Returns whether the step, in the given direction, asks for an answer. A client gate asks only if its latest
-         * poll has found it open.
+         * poll has found it open. After a cancelled downtime, the question for the clients' return is in the request instead.
          */
         public boolean isAsking(Direction direction) {
             return answeredAt.isEmpty()
+                    && !(direction == Direction.FORWARD && ClientDowntime.areClientsReturning(attempts))
                     && direction
                             .selectStep(planned)
                             .filter(Step::waitsForOperator)
@@ -116,6 +119,11 @@ public record RunReport(Run run, List<StepReport> steps) {
     public static RunReport of(
             Run run, ChangePlan plan, List<Attempt> attempts, Function<StepId, Optional<Instant>> answerTimes) {
         List<StepReport> steps = new ArrayList<>();
+        boolean hasRepeatedStop = plan.steps().stream()
+                .filter(StepRole.STOPS_CLIENTS::matches)
+                .anyMatch(stop -> attempts.stream()
+                        .anyMatch(attempt ->
+                                attempt.number() > 1 && attempt.step().equals(stop.id())));
         for (int i = 0; i < plan.steps().size(); i++) {
             PlannedStep planned = plan.steps().get(i);
             List<Attempt> stepAttempts = attempts.stream()
@@ -125,7 +133,16 @@ public record RunReport(Run run, List<StepReport> steps) {
             Optional<Instant> answeredAt = isCurrent && mayHaveAsked(run, planned, stepAttempts)
                     ? answerTimes.apply(planned.id())
                     : Optional.empty();
-            steps.add(new StepReport(planned, determineStatus(run, i, stepAttempts), stepAttempts, answeredAt));
+            boolean isCancelled = hasRepeatedStop
+                    && (ClientDowntime.isCancelledAt(plan.steps(), i, attempts)
+                            || (isCurrent
+                                    && run.state().currentDirection() == Direction.FORWARD
+                                    && determineStatus(run, i, stepAttempts) == StepStatus.DONE));
+            steps.add(new StepReport(
+                    planned,
+                    isCancelled ? StepStatus.PENDING : determineStatus(run, i, stepAttempts),
+                    stepAttempts,
+                    answeredAt));
         }
         return new RunReport(run, steps);
     }

@@ -305,6 +305,9 @@ public sealed interface CassandraStep extends Step {
 
         public static final Duration PASS_BUDGET = Duration.ofHours(8);
 
+        /** The bound of a downtime without {@code target.longestDowntime}. */
+        public static final Duration DOWNTIME_BOUND = Duration.ofMinutes(15);
+
         /** The bound of a sample whose share was not chosen. */
         public static final Duration LONGEST_SAMPLE = Duration.ofHours(1);
 

@@ -12,14 +12,20 @@ import java.util.TreeMap;
  *
  * @param direction {@code forward}, or {@code back} for the undo of a step
  * @param purpose what the receiver is asked to do or to allow
+ * @param repetition how often the step's downtime has been cancelled
  */
-public record WebhookCall(ClusterName cluster, RunId run, StepId step, String direction, String purpose) {
+public record WebhookCall(
+        ClusterName cluster, RunId run, StepId step, String direction, String purpose, int repetition) {
 
     static final String EVENT_TYPE = "io.convoy.step.asked";
 
+    public WebhookCall(ClusterName cluster, RunId run, StepId step, String direction, String purpose) {
+        this(cluster, run, step, direction, purpose, 0);
+    }
+
     /** Returns the message id, which stays the same across attempts and restarts. */
     String messageId() {
-        return run + "/" + step + "/" + direction;
+        return run + "/" + step + "/" + direction + (repetition == 0 ? "" : "/" + repetition);
     }
 
     /** Returns the request to one application. Each of its questions has a message id of its own. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.StepId;
-import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
@@ -14,7 +14,7 @@ import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.applications.ApplicationAnswer;
 import io.convoy.migration.execution.applications.ApplicationCutover;
-import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.ClientDowntime;
@@ -24,14 +24,14 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.store.JsonNotes;
-import io.convoy.migration.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.Replication;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,12 +60,88 @@ class DowntimeProofTest {
     private Instant now = Instant.parse("2026-03-01T00:00:00Z");
     private Optional<String> answer = Optional.empty();
     private int rehearsalPolls = 2;
-    private int comparisons;
-    private Duration remaining = Duration.ZERO;
-    private Duration remainingAfterComparison = Duration.ZERO;
-    private Outcome comparisonOutcome = Outcome.done();
-    private final DowntimeProof proof =
-            new DowntimeProof((step, context) -> pollStep(step), (step, context) -> remaining);
+    private final DowntimeProof proof = new DowntimeProof(
+            (step, context) -> rehearsalPolls-- > 0 ? Outcome.waiting("repairing", Duration.ZERO) : Outcome.done(),
+            ring);
+
+    @BeforeEach
+    void createRing() {
+        for (int node = 1; node <= 6; node++) {
+            ring.nodes.add(new SimulatedCassandra.Node("127.0.1." + node, node <= 3 ? "dc_old" : "dc_new"));
+        }
+        ring.keyspaces.put("orders", Replication.perDatacenter(Map.of("dc_old", 3, "dc_new", 3)));
+        ring.beginLossLog(notes, now);
+    }
+
+    @Test
+    void aSlowRehearsalClosesTheGateUnlessTheClientsAreDown() {
+        rehearsalPolls = 40;
+        assertThat(poll(50)).asString().contains("target.longestDowntime");
+
+        answer = Optional.of("all have stopped");
+
+        assertThat(poll(1)).isEmpty();
+        assertThat(areClientsStopping())
+                .as("the other proofs of a gate that has never asked are skipped")
+                .isFalse();
+    }
+
+    @Test
+    void theGateStaysOpenOnceOneApplicationIsDown() {
+        assertThat(poll(5)).isEmpty();
+        ApplicationCutover.of(createContext(), "billing").ask("stop", ClientGate.Action.STOP, "stop clients");
+        assertThat(areClientsStopping()).isFalse();
+
+        ApplicationAnswer.submit(notes, "billing", ApplicationAnswer.Kind.DONE, "", new Actor("ann"), now);
+        assertThat(areClientsStopping()).isTrue();
+
+        ApplicationStatus.withdrawQuestions(notes, GATE, now);
+        assertThat(areClientsStopping()).isFalse();
+        assertThat(ApplicationCutover.of(createContext(), "billing")
+                        .ask("stop", ClientGate.Action.STOP, "stop clients"))
+                .isEmpty();
+    }
+
+    @Test
+    void anUndisturbedDowntimeIsNeverCancelled() {
+        assertThat(decideAfter(0)).isEmpty();
+        assertThat(decideAfter(600)).isEmpty();
+    }
+
+    @Test
+    void aPassCancelsTheDowntimeAtOnceIfItDoesNotFit() {
+        ring.write("orders", ring.nodes.get(0));
+        assertThat(decideAfter(1)).isEmpty();
+        recordRestart("dc_old", now.plusSeconds(1));
+        assertThat(decideAfter(1)).isEmpty();
+
+        ring.bytesPerNode = 500L << 30;
+
+        assertThat(decideAfter(1)).asString().contains("a pass of");
+    }
+
+    @Test
+    void aDownNodeCancelsTheDowntimeAtItsBoundIfTheOldSideCanServe() {
+        ring.nodes.get(0).isUp = false;
+        assertThat(decideAfter(0)).isEmpty();
+        assertThat(decideAfter(4)).isEmpty();
+        ring.nodes.get(1).isUp = false;
+        assertThat(decideAfter(1)).isEmpty();
+
+        ring.nodes.get(1).isUp = true;
+
+        assertThat(decideAfter(0)).asString().contains("127.0.1.1");
+    }
+
+    @Test
+    void aWriteThroughTheNewSidePreventsTheCancellation() {
+        ring.nodes.get(0).isUp = false;
+        assertThat(decideAfter(0)).isEmpty();
+
+        ring.write("orders", ring.listNodes("dc_new").get(0));
+
+        assertThat(decideAfter(60)).isEmpty();
+    }
 
     @Test
     void theGateShowsTheRehearsedTimeWithoutPauses() {
@@ -76,59 +152,6 @@ class DowntimeProofTest {
         assertThat(GateBriefing.find(notes, GATE))
                 .asString()
                 .contains("downtime: " + DurationText.format(Duration.ofSeconds(40)));
-        assertThat(comparisons).isZero();
-    }
-
-    @Test
-    void everyRestartWhileTheGateWaitsIsComparedBeforeTheStop() {
-        assertThat(poll(5)).isEmpty();
-        for (int restarts = 1; restarts <= 4; restarts++) {
-            remaining = Duration.ofHours(3);
-            assertThat(poll(1)).isPresent();
-            assertThat(poll(5)).isEmpty();
-            assertThat(comparisons).isEqualTo(restarts);
-        }
-    }
-
-    @Test
-    void workThatDoesNotShrinkClosesTheGateUnlessTheClientsAreDown() {
-        remaining = Duration.ofHours(3);
-        remainingAfterComparison = remaining;
-
-        assertThat(poll(50))
-                .containsInstanceOf(Outcome.Blocked.class)
-                .asString()
-                .contains("target.longestDowntime");
-        assertThat(comparisons).isEqualTo(2);
-
-        answer = Optional.of("all have stopped");
-        assertThat(poll(1)).isEmpty();
-    }
-
-    @Test
-    void theGateStaysOpenOnceOneApplicationIsDown() {
-        assertThat(poll(5)).isEmpty();
-        ApplicationCutover.of(createContext(), "billing").ask("stop", ClientGate.Action.STOP, "stop clients");
-        remaining = Duration.ofHours(3);
-        assertThat(poll(1)).isPresent();
-
-        ApplicationAnswer.submit(notes, "billing", ApplicationAnswer.Kind.DONE, "", new Actor("ann"), now);
-
-        assertThat(poll(1)).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 180})
-    void theEndOfARollingRestartAllowsOneMoreComparison(int secondsAgo) {
-        remaining = Duration.ofMinutes(3);
-        remainingAfterComparison = remaining;
-        assertThat(poll(20)).isEmpty();
-        recordRestart("dc_old", now.minusSeconds(secondsAgo));
-
-        assertThat(poll(60)).isEmpty();
-        assertThat(comparisons).isEqualTo(2);
-        assertThat(poll(200)).isEmpty();
-        assertThat(comparisons).isEqualTo(3);
     }
 
     @Test
@@ -138,17 +161,6 @@ class DowntimeProofTest {
 
         now = now.plus(Duration.ofDays(1));
         assertThat(poll(5)).isEmpty();
-    }
-
-    @Test
-    void differingRowsCloseTheGateAndBusyRowsAreLeftToTheDowntime() {
-        remaining = Duration.ofMinutes(2);
-        remainingAfterComparison = remaining;
-        comparisonOutcome = Outcome.retry("rows differ");
-        assertThat(poll(10)).contains(comparisonOutcome);
-
-        comparisonOutcome = new Outcome.Blocked(CassandraCode.ROWS_CHANGING, "rows change too often", Duration.ZERO);
-        assertThat(poll(10)).isEmpty();
     }
 
     @Test
@@ -169,34 +181,29 @@ class DowntimeProofTest {
         recordRestart(datacenter, now);
 
         assertThat(poll(89)).asString().contains("restarting one after another");
-        assertThat(poll(1)).isEmpty();
+        assertThat(poll(2)).isEmpty();
+    }
+
+    private boolean areClientsStopping() {
+        return proof.areClientsStopping(STOP.findClientGate().orElseThrow(), createContext());
+    }
+
+    private Optional<String> decideAfter(int minutes) {
+        now = now.plus(Duration.ofMinutes(minutes));
+        return proof.decideCancellation(
+                new Position(PLAN, DOWNTIME.stop() + 1, Direction.FORWARD),
+                createContext(),
+                Outcome.waiting("watching", Duration.ofSeconds(5)));
     }
 
     private void recordRestart(String datacenter, Instant time) {
-        SimulatedCassandra.Node node = ring.listNodes(datacenter).stream()
-                .findFirst()
-                .orElseGet(() -> {
-                    ring.nodes.add(new SimulatedCassandra.Node("127.0.1." + ring.nodes.size(), datacenter));
-                    observe(time.minusSeconds(1));
-                    return ring.listNodes(datacenter).get(0);
-                });
-        node.restart();
+        ring.listNodes(datacenter).get(0).restart();
         observe(time);
     }
 
     private void observe(Instant time) {
         Ring members = ring.readReplicaLayout(TestClusters.orders()).ring();
-        UnprovenRanges.observe(
-                notes, ring.readHintLossSnapshot(TestClusters.orders(), members.addresses(), time), members);
-    }
-
-    private Outcome pollStep(Step step) {
-        if (step instanceof FinishTransactions) {
-            return rehearsalPolls-- > 0 ? Outcome.waiting("repairing", Duration.ZERO) : Outcome.done();
-        }
-        comparisons++;
-        remaining = remainingAfterComparison;
-        return comparisonOutcome;
+        LossLog.observe(notes, ring.readHintLossSnapshot(TestClusters.orders(), members.addresses(), time), members);
     }
 
     private Optional<Outcome> poll(int times) {

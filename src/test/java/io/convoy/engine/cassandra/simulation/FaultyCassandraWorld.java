@@ -49,6 +49,7 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(20);
 
     private Optional<PlannedStep> lastForwardStep = Optional.empty();
+    private Optional<DowntimeInvariant> downtime = Optional.empty();
 
     FaultyCassandraWorld(
             ClusterShape shape, Cluster cluster, InitialData data, long seed, Consumer<HostedRing> platform) {
@@ -63,6 +64,7 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     @Override
     public void begin(SimulatedConvoy convoy) {
         job.begin(convoy::isUp);
+        downtime = Optional.of(new DowntimeInvariant(simulated, convoy));
         dataInvariants.mayTruncatedRowsBeBack =
                 (keyspace, datacenter) -> warnsOfTruncatedRows(convoy.position(), keyspace, datacenter);
         simulated.clients.keepWriting(WRITE_INTERVAL);
@@ -74,6 +76,7 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
         if (position.direction() == RunState.Direction.FORWARD) {
             lastForwardStep = Optional.of(position.plan().steps().get(position.step()));
         }
+        downtime.ifPresent(DowntimeInvariant::observe);
         super.assertSafe(position);
     }
 

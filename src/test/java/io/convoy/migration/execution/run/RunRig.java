@@ -266,6 +266,11 @@ public final class RunRig {
         }
 
         @Override
+        public boolean isConfirmed(RunId id, StepId step) {
+            return inTransaction(() -> super.isConfirmed(id, step));
+        }
+
+        @Override
         public Optional<Observation> findDueObservation(RunId id, Instant now) {
             return inTransaction(() -> super.findDueObservation(id, now));
         }

@@ -17,6 +17,7 @@ import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.services.ServicePlanTest;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.guard.DowntimeBound;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Outcome;
@@ -24,8 +25,10 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.store.DriftStore;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep.Gate;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
@@ -190,6 +193,119 @@ class ClientDowntimeTest {
         startRun("drain-out-with-services", "stop-service-cdc-orders");
 
         assertThat(ClientDowntime.findAt(plan.steps(), currentIndex())).isEmpty();
+    }
+
+    @Test
+    void aCancelledDowntimeReturnsItsClientsUnderAHoldAndIsThenAdmittedAndProvenAgain() {
+        cancelDowntime();
+        setHold();
+        askWithoutAnswer(currentIndex(), Direction.BACK);
+        StepContext returning = rig.scripts.lastContext();
+        assertThat(returning.confirmation()).isEmpty();
+        assertThat(inTransaction(() -> returning.toWebhookCall("")))
+                .extracting("direction", "repetition")
+                .containsExactly("back", 1);
+        assertThat(isAsking()).as("the question for the stop").isFalse();
+
+        answer("stop-clients");
+        poll(1);
+        rig.scripts.calls().clear();
+        poll(3);
+        assertThat(rig.scripts.calls()).isEmpty();
+
+        removeHold();
+        poll(2);
+        assertThat(rig.scripts.lastContext().confirmation()).isEmpty();
+        assertThat(inTransaction(() -> rig.scripts.lastContext().toWebhookCall("")))
+                .extracting("direction", "repetition")
+                .containsExactly("forward", 1);
+        poll(6);
+        assertThat(rig.scripts.calls()).hasSize(6);
+        assertThat(currentIndex()).isEqualTo(indexOf("start-clients") + 1);
+    }
+
+    @Test
+    void aRollbackDoesNotStopClientsThatHaveReturned() {
+        cancelDowntime();
+        poll(1);
+        rig.sendCommand(runs -> runs.rollBack(rig.run, ANN));
+        poll(1);
+
+        assertThat(rig.state()).isEqualTo(new RunState.RollingBack(indexOf("stop-clients")));
+    }
+
+    @Test
+    void anAnswerToTheStartGateEndsTheReturn() {
+        cancelDowntime();
+        rig.scripts.calls().clear();
+        answer("start-clients");
+        poll(3);
+
+        assertThat(rig.scripts.calls()).singleElement().asString().endsWith("stopped?");
+    }
+
+    @Test
+    void aDowntimeIsNotCancelledOnceItsStartGateHasBeenOpen() {
+        reachStartGate();
+        poll(1);
+        rig.proofs.add(new ScriptedProof(() -> Optional.of(RunRig.waitingOutcome())));
+        poll(2);
+
+        assertThat(currentIndex()).isEqualTo(indexOf("start-clients"));
+    }
+
+    private void reachStartGate() {
+        startRun("cassandra", "stop-clients");
+        answer("stop-clients");
+        poll(5);
+        rig.proofs.add(new ExceededBound());
+    }
+
+    private void cancelDowntime() {
+        reachStartGate();
+        rig.proofs.add(0, new ScriptedProof(() -> Optional.of(RunRig.waitingOutcome())));
+        poll(1);
+        rig.proofs.remove(0);
+        rig.clock.advance(Duration.ofSeconds(1));
+        assertThat(currentIndex()).isEqualTo(indexOf("stop-clients"));
+    }
+
+    private void answer(String step) {
+        rig.sendCommand(runs ->
+                runs.confirmStep(rig.run, plan.steps().get(indexOf(step)).id(), "done", ANN));
+    }
+
+    /** Cancels a downtime whenever it is asked. */
+    private static final class ExceededBound implements DowntimeBound {
+        @Override
+        public String name() {
+            return "bound";
+        }
+
+        @Override
+        public boolean appliesTo(ClientGate gate, Position position) {
+            return false;
+        }
+
+        @Override
+        public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean allowsCancellation(Position position) {
+            return true;
+        }
+
+        @Override
+        public boolean areClientsStopping(ClientGate gate, StepContext context) {
+            return false;
+        }
+
+        @Override
+        public Optional<String> decideCancellation(Position position, StepContext context, Outcome outcome) {
+            return Optional.of("A pass is due");
+        }
     }
 
     private static ChangePlan buildPlan(String strategy) {

@@ -1,0 +1,182 @@
+package io.convoy.engine.cassandra.guards;
+
+import io.convoy.common.base.StepId;
+import io.convoy.common.base.Texts;
+import io.convoy.engine.cassandra.baseline.Pass;
+import io.convoy.engine.cassandra.baseline.PassLog;
+import io.convoy.engine.cassandra.ring.Peer;
+import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.notes.CancelledDowntime;
+import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.run.ClientDowntime;
+import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import io.convoy.migration.plan.model.PlannedStep;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides in one poll whether a downtime would outlast its bound. Only a cause that can be removed while the clients work counts, so a
+ * downtime that is merely slow is never repeated.
+ */
+record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepContext context) {
+
+    private static final NoteKey<Timing> KEY = new NoteKey<>("downtime-timing", Timing.class);
+
+    /** A check reads every node, and some steps of a downtime are polled several times a second. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+
+    /**
+     * The times of one downtime.
+     *
+     * @param expected what the stop gate has announced
+     */
+    record Timing(Duration expected, Optional<Instant> stoppedAt, Instant checkedAt) {}
+
+    StepId findStop() {
+        List<PlannedStep> steps = position.plan().steps();
+        return steps.get(ClientDowntime.findAt(steps, position.step())
+                        .orElseThrow()
+                        .stop())
+                .id();
+    }
+
+    void reset(Duration expected) {
+        context.notes().put(KEY.child(findStop()), new Timing(expected, Optional.empty(), Instant.EPOCH));
+    }
+
+    /** Returns why the clients should start on the old side again. */
+    Optional<String> findOverrun(Outcome outcome) {
+        NoteKey<Timing> key = KEY.child(findStop());
+        Timing timing = context.notes().find(key).orElse(new Timing(Duration.ZERO, Optional.empty(), Instant.EPOCH));
+        Instant stoppedAt = timing.stoppedAt().orElse(context.attemptStarted());
+        Duration bound = computeBound(timing.expected());
+        Instant deadline = stoppedAt.plus(bound);
+        boolean mayPassBegin = outcome instanceof Outcome.Waiting waiting
+                && waiting.checkAgainAfter().isZero();
+        if (!mayPassBegin
+                && context.now().isBefore(deadline)
+                && context.now().isBefore(timing.checkedAt().plus(CHECK_INTERVAL))) {
+            return Optional.empty();
+        }
+        context.notes().put(key, new Timing(timing.expected(), Optional.of(stoppedAt), context.now()));
+
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        Passes passes = new Passes(clusterAccess, layout, position, context);
+        PassRequest request = createRequest(layout);
+        if (passes.observe().hasWrittenAfter(request.flow().destination(), stoppedAt)) {
+            return Optional.empty();
+        }
+        return passes.estimateDue(request)
+                .filter(time -> findPassStart(request, stoppedAt).plus(time).isAfter(deadline))
+                .map(time -> "a pass of " + DowntimeProof.format(time) + " is due")
+                .or(() -> context.now().isBefore(deadline)
+                        ? Optional.empty()
+                        : findObstacle(layout.ring(), passes, request, outcome))
+                .filter(cause -> canOldSideServe())
+                .map(cause -> "The downtime would outlast its bound of " + DowntimeProof.format(bound) + ", because "
+                        + cause + ". The clients start on " + request.flow().origin()
+                        + " again, and Convoy asks for another stop when it is ready");
+    }
+
+    /** Keeps the stop gate closed until the causes of a cancellation have gone, even if the other proofs are waived. */
+    Optional<Outcome> awaitRecovery() {
+        if (CancelledDowntime.find(context.notes(), context.step()).isEmpty()) {
+            return Optional.empty();
+        }
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        Passes passes = new Passes(clusterAccess, layout, position, context);
+        PassRequest request = createRequest(layout);
+        boolean isWaived = MissedWritesProof.isWaived(context);
+        return describeDownNodes(layout.ring(), passes)
+                .or(() -> isWaived ? describeHints(layout.ring(), request) : Optional.empty())
+                .map(cause -> Outcome.waiting(
+                        "Another downtime would be too long, because " + cause, ClientCutover.POLL_INTERVAL))
+                .or(() -> isWaived ? passes.advance(List.of(request)) : Optional.empty());
+    }
+
+    /** Owners who have accepted a longer downtime than the default bound gain nothing from a return at that bound. */
+    private Duration computeBound(Duration expected) {
+        Duration bound = context.cluster()
+                .target()
+                .flatMap(target -> target.clients().longestDowntime())
+                .orElse(VerifyDatacenter.DOWNTIME_BOUND);
+        return expected.compareTo(bound) > 0 ? expected.plus(bound) : bound;
+    }
+
+    private PassRequest createRequest(GuardClusterAccess.ReplicaLayout layout) {
+        return ClientCutover.find(position)
+                .orElseThrow()
+                .withLateKeyspaces(layout, context)
+                .toRequest(
+                        MissedWritesProof.isWaived(context)
+                                ? PassRule.Occasion.WAIVED_CUTOVER
+                                : PassRule.Occasion.CUTOVER);
+    }
+
+    /** The estimate includes the finished part of a running pass, which must not count twice. */
+    private Instant findPassStart(PassRequest request, Instant stoppedAt) {
+        return PassLog.load(context.notes(), request.flow()).passes().stream()
+                .filter(pass -> pass.result().isEmpty())
+                .map(Pass::openedAt)
+                .filter(stoppedAt::isBefore)
+                .max(Instant::compareTo)
+                .orElse(context.now());
+    }
+
+    private Optional<String> findObstacle(Ring ring, Passes passes, PassRequest request, Outcome outcome) {
+        return describeDownNodes(ring, passes)
+                .or(() -> describeHints(ring, request))
+                .or(() -> passes.estimateDue(request).map(time -> "a pass has not ended"))
+                .or(() -> position.findClientGate()
+                        .filter(gate -> outcome instanceof Outcome.NeedsOperator)
+                        .map(gate -> "the gate that starts the clients is blocked"));
+    }
+
+    private Optional<String> describeDownNodes(Ring ring, Passes passes) {
+        List<String> down = Stream.concat(
+                        clusterAccess.listDownNodes(context.cluster(), ring).stream(),
+                        passes.listSilentNodes().stream())
+                .map(Peer::address)
+                .distinct()
+                .toList();
+        return down.isEmpty()
+                ? Optional.empty()
+                : Optional.of("nodes are down or cut off: " + Texts.abbreviateList(down, 5));
+    }
+
+    private Optional<String> describeHints(Ring ring, PassRequest request) {
+        return ring.peers().stream()
+                .map(Peer::datacenter)
+                .distinct()
+                .filter(datacenter -> !datacenter.equals(request.flow().destination()))
+                .filter(datacenter -> clusterAccess
+                        .readHints(
+                                context.cluster(),
+                                datacenter,
+                                ring.peersIn(datacenter).stream()
+                                        .map(Peer::address)
+                                        .toList())
+                        .values()
+                        .stream()
+                        .anyMatch(node -> !node.pendingFor().isEmpty()))
+                .findFirst()
+                .map(datacenter -> datacenter + " still holds hints");
+    }
+
+    private boolean canOldSideServe() {
+        int stop = ClientDowntime.findAt(position.plan().steps(), position.step())
+                .orElseThrow()
+                .stop();
+        Position undo = new Position(position.plan(), stop, Direction.BACK);
+        return new AvailabilityProof(clusterAccess)
+                .check(undo.findClientGate().orElseThrow(), undo, context)
+                .isEmpty();
+    }
+}
