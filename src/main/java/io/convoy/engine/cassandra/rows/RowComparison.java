@@ -51,9 +51,15 @@ public final class RowComparison {
             CqlNode right,
             Instant now,
             long deadlineNanos) {
-        RowSources sources =
-                new RowSources(new RowReader(left.session(), layout), new RowReader(right.session(), layout));
+        RowSources sources = new RowSources(
+                new RowReader(left.session(), layout, countMaxPairs() + 1),
+                new RowReader(right.session(), layout, countMaxPairs() + 1));
         return advance(previous, subrange, sources, now, deadlineNanos);
+    }
+
+    /** Static rows count here too, so that a scan ends before its queries' limit would make rows seem missing. */
+    private long countMaxPairs() {
+        return 2 * Math.min(maxRows, Integer.MAX_VALUE);
     }
 
     /** The readers of the two datacenters. */
@@ -136,7 +142,7 @@ public final class RowComparison {
                     sources.left().readRows(subrange, start),
                     sources.right().readRows(subrange, start),
                     start.last().map(RowKey::partition));
-            while (scan.rows < maxRows && merge.hasNext()) {
+            for (long pairs = 0; scan.rows < maxRows && pairs < countMaxPairs() && merge.hasNext(); pairs++) {
                 if (scan.isFull() || (scan.hasAdvanced() && System.nanoTime() - deadlineNanos >= 0)) {
                     return scan.toPartialProgress();
                 }

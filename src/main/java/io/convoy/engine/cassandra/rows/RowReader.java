@@ -26,7 +26,10 @@ final class RowReader implements RowSource {
     private final TableRowLayout layout;
     private final TableStatements statements;
 
-    RowReader(CqlSession session, TableRowLayout layout) {
+    private final String limitClause;
+
+    RowReader(CqlSession session, TableRowLayout layout, long limit) {
+        this.limitClause = limit < Integer.MAX_VALUE ? " LIMIT " + limit : "";
         this.session = session;
         this.layout = layout;
         this.statements = new TableStatements(layout);
@@ -45,7 +48,7 @@ final class RowReader implements RowSource {
         List<BoundStatement> queries = new ArrayList<>();
         progress.last().ifPresent(lastKey -> queries.addAll(queriesForRestOfToken(lastKey, progress.token())));
         long startToken = progress.last().isPresent() ? progress.token() : subrange.after();
-        queries.add(prepareStatement(statements.selectTokenRange())
+        queries.add(prepareStatement(statements.selectTokenRange() + limitClause)
                 .setLong(0, startToken)
                 .setLong(1, subrange.until()));
         return new PagedRows(
