@@ -33,24 +33,24 @@ class UnfilledDatacenters {
 
     @Transactional
     List<ObservedNode> markUnfilled(Cluster cluster, List<ObservedNode> nodes) {
-        Optional<String> datacenter = runs.findActiveRun(cluster.name())
+        List<String> datacenters = runs.findActiveRun(cluster.name())
                 .flatMap(run -> plans.findReadablePlan(run).map(plan -> Position.of(run, plan)))
-                .flatMap(UnfilledDatacenters::findUnfilled);
+                .map(UnfilledDatacenters::listUnfilled)
+                .orElse(List.of());
         return nodes.stream()
-                .map(node ->
-                        node.lifecycle() == NodeLifecycle.RUNNING && datacenter.equals(Optional.of(node.datacenter()))
-                                ? new ObservedNode(
-                                        node.name(),
-                                        node.address(),
-                                        node.datacenter(),
-                                        node.rack(),
-                                        NodeLifecycle.REBUILDING,
-                                        node.fullyAvailable() ? Optional.of(AWAITING_DATA) : node.operation(),
-                                        false,
-                                        node.fullyAvailable()
-                                                ? "lacks data until the rebuild of its datacenter has ended"
-                                                : node.reason())
-                                : node)
+                .map(node -> node.lifecycle() == NodeLifecycle.RUNNING && datacenters.contains(node.datacenter())
+                        ? new ObservedNode(
+                                node.name(),
+                                node.address(),
+                                node.datacenter(),
+                                node.rack(),
+                                NodeLifecycle.REBUILDING,
+                                node.fullyAvailable() ? Optional.of(AWAITING_DATA) : node.operation(),
+                                false,
+                                node.fullyAvailable()
+                                        ? "lacks data until the rebuild of its datacenter has ended"
+                                        : node.reason())
+                        : node)
                 .toList();
     }
 
@@ -58,17 +58,19 @@ class UnfilledDatacenters {
         return node.operation().equals(Optional.of(AWAITING_DATA));
     }
 
-    /** Finds the datacenter of the next rebuild, if an application's keyspace has been replicated to it since the last one. */
-    static Optional<String> findUnfilled(Position position) {
+    /** Lists those datacenters of the next rebuild to which an application's keyspace has been replicated since the last one. */
+    static List<String> listUnfilled(Position position) {
         List<Replication> replications = new ArrayList<>();
         for (int index = 0; index < position.plan().steps().size(); index++) {
             Step step = position.plan().steps().get(index).apply();
-            Optional<String> rebuilt = step.findRebuiltDatacenter();
-            if (rebuilt.isPresent() && index >= position.step()) {
-                return rebuilt.filter(datacenter ->
-                        replications.stream().anyMatch(replication -> replication.replicasIn(datacenter) > 0));
+            List<String> rebuilt = step.listRebuiltDatacenters();
+            if (!rebuilt.isEmpty() && index >= position.step()) {
+                return rebuilt.stream()
+                        .filter(datacenter ->
+                                replications.stream().anyMatch(replication -> replication.replicasIn(datacenter) > 0))
+                        .toList();
             }
-            if (rebuilt.isPresent()) {
+            if (!rebuilt.isEmpty()) {
                 replications.clear();
             } else if (index <= position.step()) {
                 step.traits()
@@ -77,6 +79,6 @@ class UnfilledDatacenters {
                         .ifPresent(change -> replications.add(change.replication()));
             }
         }
-        return Optional.empty();
+        return List.of();
     }
 }

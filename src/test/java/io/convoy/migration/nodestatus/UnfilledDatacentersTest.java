@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.ChangePlan;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -18,9 +19,9 @@ class UnfilledDatacentersTest {
                 .buildPlan("lab", TestClusters.orders(), Optional.of(TestClusters.ring()));
 
         assertThat(plan.steps())
-                .filteredOn(step -> UnfilledDatacenters.findUnfilled(
+                .filteredOn(step -> UnfilledDatacenters.listUnfilled(
                                 new Position(plan, plan.steps().indexOf(step), RunState.Direction.FORWARD))
-                        .equals(Optional.of("dc_new")))
+                        .equals(List.of("dc_new")))
                 .extracting(step -> step.id().word())
                 .containsExactly(
                         "replicate-reaper_db",

@@ -220,9 +220,11 @@ final class KeyspaceAmender {
                         && repair.keyspace().equals(keyspace)
                         && repair.datacenters().contains(target);
             }
-            return step.findRebuiltDatacenter().equals(Optional.of(target))
+            return step.listRebuiltDatacenters().contains(target)
                     && (step instanceof RebuildDatacenter rebuild
-                            ? rebuild.keyspaces().contains(keyspace)
+                            ? rebuild.split()
+                                    .anyMatch(copy -> copy.datacenter().equals(target)
+                                            && copy.keyspaces().contains(keyspace))
                             : !before.equals(NONE));
         });
         return fills.filter(fill -> fill > plan.current())
@@ -238,8 +240,11 @@ final class KeyspaceAmender {
                 names -> names.stream().filter(name -> !name.equals(keyspace)).toList();
         plan.editAt(
                 RebuildDatacenter.class,
-                (index, step) ->
-                        step.datacenter().equals(target) ? step.withKeyspaces(others.apply(step.keyspaces())) : step);
+                (index, step) -> RebuildDatacenter.join(step.split()
+                        .map(copy -> copy.datacenter().equals(target)
+                                ? copy.withKeyspaces(others.apply(copy.keyspaces()))
+                                : copy)
+                        .toList()));
         plan.editAt(
                 VerifyDatacenter.class,
                 (index, step) -> index >= plan.current()

@@ -1,12 +1,15 @@
 package io.convoy.engine.cassandra.amendment;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.planning.KeyspaceDrafts;
+import io.convoy.engine.cassandra.planning.ReaperDrafts;
 import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.replan.PlanEditor;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.migration.plan.model.CassandraStep.CheckUnusedKeyspaces;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
@@ -114,16 +117,25 @@ final class LateSteps {
                 drafts.add(asLate(factory.draftReplication(step), "From here on every write reaches the new replicas.")
                         .notUndone("An earlier step's undo removes the replicas, after the clients have moved back.")));
         RebuildDatacenter rebuild = plan.listSteps(RebuildDatacenter.class).stream()
+                .flatMap(RebuildDatacenter::split)
                 .filter(step -> step.datacenter().equals(target))
                 .findFirst()
-                .orElseGet(() -> factory.createRebuild(keyspaces, 1))
+                .orElseGet(() -> factory.createRebuild(
+                        keyspaces, Math.max(1, observed.listPeers(target).size())))
                 .withKeyspaces(keyspaces);
         long bytes = keyspaces.stream()
                 .mapToLong(keyspace -> observed.bytesPerNode().apply(keyspace, source))
                 .sum();
-        Duration streamingTime = rates.estimateStreaming(
-                rebuild, bytes, observed.listPeers(source).size());
-        Duration comparisonTime = rates.estimatePass(bytes);
+        Duration streamingTime =
+                rates.estimateStreaming(bytes, rebuild.bytesPerSecond().map(ByteSize::new));
+        Duration passTime = rates.estimatePass(bytes);
+        long sampledBytes = policy.findSamplePercentages(cluster, keyspaces).orElse(Map.of()).entrySet().stream()
+                .mapToLong(share -> observed.bytesPerNode().apply(share.getKey(), source)
+                        * observed.listPeers(source).size()
+                        / Math.max(1, observed.countReplicas(share.getKey(), source))
+                        * share.getValue()
+                        / 100)
+                .sum();
         drafts.add(asLate(
                 factory.draftRebuild(rebuild, streamingTime).withTitle("Copy " + names + " to " + target),
                 "Each new replica reads from another old one, so that a quorum read finds whatever a quorum had."
@@ -135,11 +147,11 @@ final class LateSteps {
                 .filter(keyspace -> keyspaces.contains(keyspace.name())
                         && !keyspace.viewNames().isEmpty())
                 .forEach(keyspace -> drafts.add(asLate(
-                        factory.draftViewRepair(keyspace.name(), rebuild.longestFreeze(), comparisonTime),
+                        factory.draftViewRepair(keyspace.name(), rebuild.longestFreeze(), passTime),
                         "A view and its table are copied at different times.")));
         drafts.add(asLate(plan.draftRepetition(new ReleaseSchema()), "Jobs that drop tables have been waiting."));
         drafts.add(asLate(
-                factory.draftComparison(keyspaces, true, comparisonTime)
+                factory.draftComparison(keyspaces, true, rates.estimateSample(sampledBytes))
                         .withTitle("Compare " + names + " in " + target + " and " + source),
                 "A successful rebuild does not prove that the data is complete."));
         int index = findIndex();
@@ -165,7 +177,23 @@ final class LateSteps {
                 (at, step) -> at >= index && step.datacenters().contains(target)
                         ? new FinishTransactions(step.datacenters(), extend.apply(step.keyspaces()))
                         : step);
-        plan.insert(index, drafts);
+        plan.insert(index, addReaperPause(drafts, target));
+    }
+
+    /** Pauses Reaper around added work, if it would be running then. */
+    private List<StepDraft> addReaperPause(List<StepDraft> drafts, String target) {
+        boolean isRunning = plan.steps().stream()
+                .skip(findIndex())
+                .map(PlannedStep::apply)
+                .filter(step ->
+                        step instanceof CassandraStep.PauseRepairs || step instanceof CassandraStep.ResumeRepairs)
+                .limit(1)
+                .anyMatch(CassandraStep.PauseRepairs.class::isInstance);
+        return isRunning
+                ? Stream.of(List.of(ReaperDrafts.draftPause()), drafts, List.of(ReaperDrafts.draftResumption(target)))
+                        .flatMap(List::stream)
+                        .toList()
+                : drafts;
     }
 
     /** Sets the replication of one of Cassandra's own keyspaces and repairs it. Logins may depend on it, so it comes next. */
@@ -227,7 +255,7 @@ final class LateSteps {
                         rates.estimatePass(observed.bytesPerNode()
                                 .apply(keyspace, observed.countReplicas(keyspace, source) > 0 ? source : target)),
                         "Ranges have moved to other nodes, and a node with auto_bootstrap: false joins empty.")));
-        plan.insert(findIndex(), drafts);
+        plan.insert(findIndex(), hasOtherTokens ? addReaperPause(drafts, target) : drafts);
     }
 
     /** Inserts the removal of a keyspace's old replicas, before the first decommission of their nodes if it can. */

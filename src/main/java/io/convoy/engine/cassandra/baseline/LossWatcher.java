@@ -63,8 +63,11 @@ final class LossWatcher implements RunWatcher {
                         .anyMatch(step ->
                                 step instanceof VerifyDatacenter || step instanceof CassandraStep.SetReplication)) {
             readIfDue(position, context);
-            position.currentSteps(CassandraStep.RebuildDatacenter.class).filter(copy -> position.direction() == Direction.FORWARD).forEach(copy -> LossLog.find(context.notes())
-                    .ifPresent(log -> log.recordCopyStart(context.notes(), copy.datacenter(), copy.keyspaces())));
+            position.currentSteps(CassandraStep.RebuildDatacenter.class)
+                    .filter(copy -> position.direction() == Direction.FORWARD).flatMap(CassandraStep.RebuildDatacenter::split)
+                    .forEach(copy -> LossLog.find(context.notes())
+                            .ifPresent(
+                                    log -> log.recordCopyStart(context.notes(), copy.datacenter(), copy.keyspaces())));
         }
         return Optional.empty();
     }

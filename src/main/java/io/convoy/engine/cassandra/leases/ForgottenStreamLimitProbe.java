@@ -38,6 +38,7 @@ final class ForgottenStreamLimitProbe implements ForgottenLeaseProbe {
     @Override
     public List<String> describeForgottenLeases(Cluster cluster, Position position) {
         return position.allSteps(CassandraStep.RebuildDatacenter.class)
+                .flatMap(CassandraStep.RebuildDatacenter::split)
                 .flatMap(step -> compareSides(cluster, step).stream())
                 .distinct()
                 .toList();
@@ -48,6 +49,7 @@ final class ForgottenStreamLimitProbe implements ForgottenLeaseProbe {
         List<String> recorded =
                 leases.listLeases(cluster.name()).stream().map(Lease::location).toList();
         return position.remainingSteps(CassandraStep.RebuildDatacenter.class)
+                .flatMap(CassandraStep.RebuildDatacenter::split)
                 .flatMap(step -> listUnreadNodes(cluster, step))
                 .filter(node -> !recorded.contains(node))
                 .toList();

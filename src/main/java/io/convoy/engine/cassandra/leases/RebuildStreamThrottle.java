@@ -145,7 +145,7 @@ public class RebuildStreamThrottle extends LeaseRestorer {
     public void limitPaxosRepair(Cluster cluster, RunId run, String node, Set<String> keyspaces) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
         PaxosRepairExclusions exclusions = new PaxosRepairExclusions(clusterConnections.jmxNode(node));
-        if (!clusterConnections.capabilities(node).has(NodeFeature.PAXOS_REPAIR) || !exclusions.canReplace()) {
+        if (!canLimitPaxosRepair(clusterConnections, node)) {
             return;
         }
         Set<String> others = new HashSet<>(SchemaReader.readAllReplications(clusterConnections.cqlNode(node))
@@ -156,6 +156,12 @@ public class RebuildStreamThrottle extends LeaseRestorer {
             leases.acquireLeases(cluster.name(), List.of(lease));
         }
         exclusions.replace(others);
+    }
+
+    /** Returns whether the node uses Paxos v2, and its operator has set no limit. */
+    public static boolean canLimitPaxosRepair(ClusterConnections clusterConnections, String node) {
+        return clusterConnections.capabilities(node).has(NodeFeature.PAXOS_REPAIR)
+                && new PaxosRepairExclusions(clusterConnections.jmxNode(node)).canReplace();
     }
 
     private static boolean isPaxosLease(Lease lease) {

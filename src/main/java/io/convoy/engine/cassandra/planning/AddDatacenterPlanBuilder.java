@@ -9,7 +9,9 @@ import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.PreflightChecks;
 import io.convoy.engine.cassandra.preflight.TopologyProjection;
 import io.convoy.engine.cassandra.ring.Topology;
+import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.plan.model.CassandraStep.AddReaperSeeds;
 import io.convoy.migration.plan.model.CassandraStep.ForgetRebuild;
 import io.convoy.migration.plan.model.CassandraStep.PauseRepairs;
@@ -17,10 +19,12 @@ import io.convoy.migration.plan.model.CassandraStep.ResumeRepairs;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Overview;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.PlatformPhases;
 import io.convoy.migration.plan.model.StepDraft;
+import io.convoy.migration.plan.model.StepRole;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,7 +37,7 @@ import java.util.stream.Stream;
 /**
  * Builds the plan that adds datacenters to a Cassandra cluster and removes the old ones that they replace.
  *
- * <p>If there are several new datacenters, they all join first and then receive their data one after the other. Then
+ * <p>If there are several new datacenters, they all join first and then receive their data, side by side if they are independent. Then
  * the clients move, and all old datacenters leave after a single point of no return.
  *
  * <p>The plan is a pure function of the cluster's target, the policy and the observed ring: the same input gives the
@@ -75,7 +79,7 @@ public final class AddDatacenterPlanBuilder {
                 new PreflightChecks(policy).collectFindings(clusterMigration),
                 collectFacts(clusterMigration),
                 createSteps(clusterMigration, new ProvisionerNodeSteps(policy)));
-        return CassandraFlows.addTo(plan, clusterMigration)
+        return CassandraFlows.addTo(addEarlyRepairs(plan, clusterMigration.firstMigration()), clusterMigration)
                 .withOverview(createOverview(clusterMigration.firstMigration()));
     }
 
@@ -133,6 +137,8 @@ public final class AddDatacenterPlanBuilder {
                 .forEach(migration -> drafts.addAll(
                         new ProvisionPhase(migration, policy).createSteps(nodeSteps.startSteps(migration))));
         Optional<Topology> topology = clusterMigration.firstMigration().observedTopology();
+        boolean areIndependent = canCopySideBySide(clusterMigration.datacenterMigrations(), nodeSteps);
+        List<DatacenterMigration> unfilled = new ArrayList<>();
         for (DatacenterMigration plannedMigration : clusterMigration.datacenterMigrations()) {
             DatacenterMigration migration = plannedMigration.withTopology(topology);
             drafts.addAll(nodeSteps.beforeFillSteps(migration));
@@ -140,7 +146,13 @@ public final class AddDatacenterPlanBuilder {
             for (int i = 0; i < batches.size(); i++) {
                 DatacenterMigration batch = batches.get(i);
                 drafts.addAll(new ReplicationPhase(batch, policy).createSteps(i == 0));
-                drafts.addAll(new RebuildPhase(batch, policy).createSteps(nodeSteps));
+                unfilled.add(batch);
+                if (!areIndependent
+                        || unfilled.size()
+                                == clusterMigration.datacenterMigrations().size()) {
+                    drafts.addAll(RebuildPhase.createSteps(unfilled, policy, nodeSteps));
+                    unfilled.clear();
+                }
             }
             topology = TopologyProjection.projectAfterRebuild(migration);
         }
@@ -157,6 +169,13 @@ public final class AddDatacenterPlanBuilder {
             drafts.add(SettingsSteps.draftSeedCheck());
         }
         return StepDraft.assignIds(drafts);
+    }
+
+    private static boolean canCopySideBySide(List<DatacenterMigration> migrations, NodeLifecycleSteps nodeSteps) {
+        return migrations.stream().map(DatacenterMigration::source).distinct().count() == migrations.size()
+                && migrations.stream()
+                        .allMatch(migration -> migration.splitIntoBatches().size() == 1
+                                && nodeSteps.customFillSteps(migration).isEmpty());
     }
 
     /**
@@ -201,6 +220,26 @@ public final class AddDatacenterPlanBuilder {
                         policy.rates().schemaChange())
                 .withReason("Reaper accepts new seeds only while one of its old ones answers.")
                 .notUndone("The old nodes remain among its seeds.");
+    }
+
+    /**
+     * Lets Reaper work while the point of no return waits. That takes one Reaper for both sides, which a platform such as
+     * Kubernetes does not have.
+     */
+    private static ChangePlan addEarlyRepairs(ChangePlan plan, DatacenterMigration migration) {
+        if (!SafetyPhase.hasReaper(migration)
+                || migration
+                        .cluster()
+                        .target()
+                        .flatMap(MigrationTarget::access)
+                        .flatMap(Access::reaper)
+                        .isPresent()) {
+            return plan;
+        }
+        return plan.withStepsBefore(
+                        step -> step.apply() instanceof GeneralStep.PointOfNoReturn,
+                        List.of(ReaperDrafts.draftResumption(migration.targetName())))
+                .withStepsBefore(StepRole.IN_RETIREMENT::matches, List.of(ReaperDrafts.draftPause()));
     }
 
     private StepDraft createResumeRepairsStep(DatacenterMigration migration) {

@@ -52,7 +52,7 @@ public record KeyspaceDrafts(Cluster cluster, PlanningPolicy policy, String sour
         return StepDraft.of(
                 "rebuild",
                 "rebuild-" + target,
-                "Copy every range to " + target,
+                "Copy every range to " + String.join(" and ", step.listRebuiltDatacenters()),
                 step,
                 step.longestFreeze()
                         .map(bound -> FreezeCycle.addGaps(streamingTime, bound))
@@ -75,16 +75,17 @@ public record KeyspaceDrafts(Cluster cluster, PlanningPolicy policy, String sour
      */
     public StepDraft draftComparison(List<String> keyspaces, boolean isAmendment, Duration comparisonTime) {
         return StepDraft.of(
-                "verification",
-                "verify-" + target,
-                "Compare a sample of " + target + " with " + source,
-                new VerifyDatacenter(
-                        target,
-                        source,
-                        keyspaces,
-                        policy.findSamplePercentages(cluster, keyspaces),
-                        isAmendment ? Optional.of(false) : Optional.empty()),
-                comparisonTime);
+                        "verification",
+                        "verify-" + target,
+                        "Compare a sample of " + target + " with " + source,
+                        new VerifyDatacenter(
+                                target,
+                                source,
+                                keyspaces,
+                                policy.findSamplePercentages(cluster, keyspaces),
+                                isAmendment ? Optional.of(false) : Optional.empty()),
+                        comparisonTime)
+                .withTimeLimit(StepDraft.defaultLimit(comparisonTime).plus(VerifyDatacenter.LONGEST_SAMPLE));
     }
 
     VerifyDatacenter createPass(List<String> keyspaces, boolean areClientsStopped) {

@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.preflight.KeyspaceMigration;
 import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.DeliverHints;
 import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
 import io.convoy.migration.plan.model.CassandraStep.ReleaseSchema;
@@ -14,6 +15,7 @@ import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,23 +38,31 @@ final class RebuildPhase {
     private final KeyspaceDrafts drafts;
     private final WorkRates rates;
 
-    RebuildPhase(DatacenterMigration migration, PlanningPolicy policy) {
+    private RebuildPhase(DatacenterMigration migration, PlanningPolicy policy) {
         this.migration = migration;
         this.drafts = KeyspaceDrafts.of(migration, policy);
         this.rates = policy.rates();
     }
 
-    List<StepDraft> createSteps(NodeLifecycleSteps nodeSteps) {
-        List<StepDraft> steps = new ArrayList<>(List.of(draftSchemaFreeze()));
-        Optional<List<StepDraft>> customFill = nodeSteps.customFillSteps(migration);
+    /** Creates the steps for datacenters that are copied side by side. A platform's own rebuild takes only one. */
+    static List<StepDraft> createSteps(
+            List<DatacenterMigration> migrations, PlanningPolicy policy, NodeLifecycleSteps nodeSteps) {
+        List<RebuildPhase> phases =
+                migrations.stream().map(each -> new RebuildPhase(each, policy)).toList();
+        RebuildPhase first = phases.get(0);
+        List<StepDraft> steps = new ArrayList<>(List.of(first.draftSchemaFreeze()));
+        Optional<List<StepDraft>> customFill = nodeSteps.customFillSteps(first.migration);
         Optional<Duration> longestFreeze = customFill.isEmpty()
-                ? Optional.of(MigrationTarget.longestFreezeOf(migration.cluster()))
+                ? Optional.of(MigrationTarget.longestFreezeOf(first.migration.cluster()))
                 : Optional.empty();
-        steps.addAll(customFill.orElseGet(() -> List.of(draftRebuild())));
-        migration.keyspacesWithViews().stream()
-                .map(keyspace -> draftViewRepair(keyspace, longestFreeze))
-                .forEach(steps::add);
-        steps.addAll(List.of(draftSchemaRelease(), draftComparison()));
+        steps.addAll(customFill.orElseGet(() -> List.of(first.draftRebuild(phases))));
+        for (RebuildPhase phase : phases) {
+            phase.migration
+                    .keyspacesWithViews()
+                    .forEach(keyspace -> steps.add(phase.draftViewRepair(keyspace, longestFreeze)));
+        }
+        steps.add(first.draftSchemaRelease());
+        phases.forEach(phase -> steps.add(phase.draftComparison()));
         return steps;
     }
 
@@ -104,12 +114,18 @@ final class RebuildPhase {
         return migration.sourceHas(NodeFeature.GUARDRAILS);
     }
 
-    private StepDraft draftRebuild() {
-
+    private StepDraft draftRebuild(List<RebuildPhase> phases) {
         String target = migration.targetName();
-        return drafts.draftRebuild(
-                        drafts.createRebuild(rebuiltKeyspaces(), rates.chooseRebuildConcurrency(migration)),
-                        rates.estimateRebuild(migration))
+        // All new nodes are rebuilt at once. The throttle and the latency brake protect the clients.
+        CassandraStep.RebuildDatacenter step = CassandraStep.RebuildDatacenter.join(phases.stream()
+                .map(phase -> phase.drafts.createRebuild(
+                        phase.rebuiltKeyspaces(), phase.migration.target().nodeCount()))
+                .toList());
+        DatacenterMigration slowest = phases.stream()
+                .map(phase -> phase.migration)
+                .max(Comparator.comparing(rates::estimateRebuild))
+                .orElseThrow();
+        return drafts.draftRebuild(step, rates.estimateRebuild(slowest))
                 .withReason(
                         "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose"
                                 + " rows that only a quorum had. Here each new replica of a range reads from a"
@@ -117,7 +133,10 @@ final class RebuildPhase {
                                 + migration.source() + " had before the copy, a quorum read in "
                                 + target
                                 + " finds. If a new node misses a write during the copy, a later pass" + " brings it. "
-                                + rates.explainRebuildEstimate(migration))
+                                + (phases.size() > 1
+                                        ? "The same holds for each datacenter, and they are copied side by side. "
+                                        : "")
+                                + rates.explainRebuildEstimate(slowest))
                 .undoneBy(
                         new DeliverHints(target),
                         "The new nodes first deliver their hints. If clients may have written there, the old replicas also run a pass before each keyspace loses its new replicas.");
@@ -146,8 +165,8 @@ final class RebuildPhase {
                                 .findSamplePercentages(migration.cluster(), migration.comparedKeyspaces())
                                 .orElse(Map.of()))
                 .plus(migration.replacesSource() ? Duration.ZERO : rates.estimatePass(migration));
-        return drafts.draftComparison(migration.comparedKeyspaces(), false, expected)
-                .withReason(
+        StepDraft draft = drafts.draftComparison(migration.comparedKeyspaces(), false, expected);
+        return draft.withReason(
                         "A rebuild reports success even when it has streamed nothing. Convoy checks each node's size, and reads rows of every table for at most "
                                 + DurationText.format(VerifyDatacenter.LONGEST_SAMPLE)
                                 + ", unless 'compare' sets their share. Any doubt makes a pass due.")
@@ -155,8 +174,7 @@ final class RebuildPhase {
                         ClientSteps.createNoClientsProof(target, migration),
                         "This check has nothing to undo. But from here on a rollback removes replicas from " + target
                                 + ", so it first checks that no client is left there.")
-                .withTimeLimit(ClientSteps.limitWithQuietTime(
-                        StepDraft.defaultLimit(expected).plus(VerifyDatacenter.LONGEST_SAMPLE), migration));
+                .withTimeLimit(ClientSteps.limitWithQuietTime(draft.limit(), migration));
     }
 
     /**

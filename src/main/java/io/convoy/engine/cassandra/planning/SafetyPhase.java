@@ -17,7 +17,9 @@ import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Creates the steps that prepare a Cassandra cluster before the first new node starts. They pause Reaper, repeat the
@@ -61,7 +63,7 @@ final class SafetyPhase {
             steps.add(draftCreateSuperuser());
         }
         if (migration.observedTopology().filter(Topology::streamsEntireSstables).isPresent()) {
-            migration.allMigrationsOfPlan().stream().map(this::draftFileCheck).forEach(steps::add);
+            steps.add(draftFileCheck(migration.allMigrationsOfPlan()));
         }
         for (KeyspaceMigration keyspace : migration.keyspaces()) {
             if (!keyspace.placementUnchanged()) {
@@ -166,21 +168,26 @@ final class SafetyPhase {
                 + " that it does not have, and reads would miss them.";
     }
 
-    private StepDraft draftFileCheck(DatacenterMigration datacenterMigration) {
-        String source = datacenterMigration.source();
+    private StepDraft draftFileCheck(List<DatacenterMigration> migrations) {
+        List<String> sources =
+                migrations.stream().map(DatacenterMigration::source).distinct().toList();
+        List<String> keyspaces = migrations.stream()
+                .flatMap(each -> each.keyspaces().stream())
+                .map(KeyspaceMigration::name)
+                .distinct()
+                .toList();
         return StepDraft.of(
                         SAFETY_PHASE,
-                        "check-files-" + source,
-                        "Check the files of " + source + " for damage",
-                        new CheckFiles(
-                                source,
-                                datacenterMigration.keyspaces().stream()
-                                        .map(KeyspaceMigration::name)
-                                        .toList()),
-                        policy.rates().estimateFileCheck(datacenterMigration))
+                        "check-files-" + sources.get(0),
+                        "Check the files of " + String.join(" and ", sources) + " for damage",
+                        new CheckFiles(sources.get(0), keyspaces, Optional.of(sources.subList(1, sources.size()))),
+                        Collections.max(migrations.stream()
+                                .map(policy.rates()::estimateFileCheck)
+                                .toList()))
                 .withReason(
                         "The nodes copy whole files without looking into them (stream_entire_sstables), so that what a"
-                                + " disk has damaged would be damaged in " + datacenterMigration.targetName()
+                                + " disk has damaged would be damaged in "
+                                + String.join(" and ", migration.newDatacenters())
                                 + " as well (CASSANDRA-21694). To go without this check, switch that off in their"
                                 + " cassandra.yaml, restart them one by one, and plan again.")
                 .notUndone("This step changes nothing.");

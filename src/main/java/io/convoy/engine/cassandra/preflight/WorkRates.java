@@ -1,13 +1,17 @@
 package io.convoy.engine.cassandra.preflight;
 
 import io.convoy.common.base.ByteSize;
+import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.ring.Topology;
-import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.inventory.model.Datacenter;
 import io.convoy.migration.plan.model.PlannedNode;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The expected speeds of a Cassandra cluster, from which plans estimate their durations. Data sizes are first rounded
@@ -41,7 +45,7 @@ public record WorkRates(
             Duration.ofSeconds(30),
             Duration.ofMinutes(1));
 
-    /** The minimum estimated duration of a group of concurrent node rebuilds, and of an SSTable checksum check. */
+    /** The minimum estimated duration of a rebuild, and of an SSTable checksum check. */
     private static final Duration MIN_REBUILD_DURATION = Duration.ofSeconds(10);
 
     private static final Duration MIN_COMPARISON_DURATION = Duration.ofSeconds(30);
@@ -51,45 +55,59 @@ public record WorkRates(
 
     private static final int SIZES_PER_DOUBLING = 8;
 
+    /** The time for one range of one table, as measured on 5.0.9. */
+    private static final Duration PAXOS_CLEANUP_TIME = Duration.ofMillis(20);
+
     /** A coordinator runs three commands of 256 trees about every three seconds. */
     private static final int EMPTY_TREES_PER_MINUTE = 256 * 60;
 
-    /** Estimates the time to rebuild all new nodes with the concurrency from {@link #chooseRebuildConcurrency}. */
+    /** Estimates the time to rebuild all new nodes at once. */
     public Duration estimateRebuild(DatacenterMigration migration) {
-        return estimateRebuild(migration, chooseRebuildConcurrency(migration));
-    }
-
-    /** All new nodes are rebuilt at once. The throttle and the latency brake protect the clients. */
-    public int chooseRebuildConcurrency(DatacenterMigration migration) {
-        return migration.target().nodeCount();
-    }
-
-    private Duration estimateRebuild(DatacenterMigration migration, int concurrency) {
-        Duration minDuration = MIN_REBUILD_DURATION.multipliedBy(
-                divideRoundingUp(migration.target().nodeCount(), concurrency));
-        long bytesPerSender = divideRoundingUp(
-                bytesOfSource(migration),
-                countSendingNodes(migration.sourceNodes().size(), concurrency));
-        return roundLongDuration(max(minDuration, computeTransferTime(bytesPerSender, sendRatePerNode(migration))));
+        return roundLongDuration(
+                estimateStreaming(bytesPerSourceNode(migration), Optional.of(sendRatePerNode(migration)))
+                        .plus(estimatePaxosRepairs(migration)));
     }
 
     /** Estimates the streaming of some keyspaces, whose size on one source node is known. */
-    public Duration estimateStreaming(CassandraStep.RebuildDatacenter step, long bytesPerNode, int sourceNodes) {
-        long bytesPerSender =
-                divideRoundingUp(bytesPerNode * sourceNodes, countSendingNodes(sourceNodes, step.concurrency()));
-        return roundLongDuration(max(
-                MIN_REBUILD_DURATION,
-                computeTransferTime(
-                        bytesPerSender, step.bytesPerSecond().map(ByteSize::new).orElse(streamingRate))));
+    public Duration estimateStreaming(long bytesPerNode, Optional<ByteSize> throttle) {
+        return roundLongDuration(
+                max(MIN_REBUILD_DURATION, computeTransferTime(bytesPerNode, throttle.orElse(streamingRate))));
     }
 
     /**
-     * Returns how many source nodes stream at the same time. A new node reads from one rack at a time, which usually
-     * holds a third of the source nodes.
+     * Estimates the repair with which a new node begins the rebuild of a keyspace under Paxos v2.
+     *
+     * @param ringTokens the tokens of all datacenters, each of which ends a range
+     * @param replicas the keyspace's replication factor among the new nodes
      */
-    private static int countSendingNodes(int sourceNodes, int concurrency) {
-        int sourceCount = Math.max(1, sourceNodes);
-        return Math.min(sourceCount, concurrency * Math.max(1, sourceCount / 3));
+    public static Duration estimatePaxosRepair(Keyspace keyspace, long ringTokens, int replicas, int newNodes) {
+        return keyspace.isSystem()
+                ? Duration.ZERO
+                : PAXOS_CLEANUP_TIME.multipliedBy(keyspace.tables().size() * ringTokens * replicas / newNodes);
+    }
+
+    /** Counts whole hours, so that the plan does not change with each table that a job creates. */
+    private static Duration estimatePaxosRepairs(DatacenterMigration migration) {
+        if (!migration.sourceSettings().find("paxos_variant").orElse("").startsWith("v2")) {
+            return Duration.ZERO;
+        }
+        long tokens = migration.members().mapToLong(RingMember::tokens).max().orElse(0)
+                * (migration.cluster().nodeCount()
+                        + migration.cluster().newDatacenters().stream()
+                                .mapToLong(Datacenter::nodeCount)
+                                .sum());
+        Map<String, Integer> replicas = migration.keyspaces().stream()
+                .collect(Collectors.toMap(KeyspaceMigration::name, keyspace -> keyspace.expandedReplication()
+                        .replicasIn(migration.targetName())));
+        return migration.observedTopology().stream()
+                .flatMap(topology -> topology.keyspaces().stream())
+                .map(keyspace -> estimatePaxosRepair(
+                        keyspace,
+                        tokens,
+                        replicas.getOrDefault(keyspace.name(), 0),
+                        migration.target().nodeCount()))
+                .reduce(Duration.ZERO, Duration::plus)
+                .truncatedTo(ChronoUnit.HOURS);
     }
 
     /**
@@ -105,12 +123,16 @@ public record WorkRates(
 
     /** Returns a sentence that explains the result of {@link #estimateRebuild}. */
     public String explainRebuildEstimate(DatacenterMigration migration) {
-        int sendingNodes = countSendingNodes(migration.sourceNodes().size(), chooseRebuildConcurrency(migration));
+        Duration paxosRepairs = estimatePaxosRepairs(migration);
         return "The expected duration follows from the data of " + migration.source() + ": at most "
-                + new ByteSize(bytesOfSource(migration)) + ", sent by " + sendingNodes + " of "
-                + migration.sourceNodes().size() + " nodes at a time, each at "
+                + new ByteSize(bytesOfSource(migration)) + ", sent by "
+                + migration.sourceNodes().size() + " nodes, each at "
                 + sendRatePerNode(migration)
-                + " a second.";
+                + " a second."
+                + (paxosRepairs.isZero()
+                        ? ""
+                        : " Paxos v2 adds about " + DurationText.format(paxosRepairs)
+                                + ", in which the new nodes repair its state.");
     }
 
     /** Estimates a pass, in which all nodes build Merkle trees of their data. The side with fewer nodes ends last. */

@@ -80,7 +80,7 @@ final class CassandraChangeProbe implements DriftProbe {
 
     private List<Difference> findExternalRepairs(ClusterConnections clusterConnections, Ring ring, Position position) {
         if (position.currentSteps().stream()
-                .noneMatch(step -> step.findRebuiltDatacenter().isPresent())) {
+                .allMatch(step -> step.listRebuiltDatacenters().isEmpty())) {
             return List.of();
         }
         return ExternalRepairs.toDifferences(NodeResponses.queryAll(

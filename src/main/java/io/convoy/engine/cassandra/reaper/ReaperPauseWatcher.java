@@ -39,6 +39,9 @@ final class ReaperPauseWatcher implements RunWatcher {
     /** Tables with a shorter time usually hold only expiring rows, and the plan has warned of them. */
     private static final Duration SHORTEST_GRACE = Duration.ofDays(1);
 
+    /** Reaper's usual interval. A shorter time between two pauses may not have repaired every table, so they count as one. */
+    private static final Duration REPAIR_CYCLE = Duration.ofDays(7);
+
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
 
     /**
@@ -68,8 +71,14 @@ final class ReaperPauseWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        if (position.plan().steps().stream().noneMatch(step -> step.apply() instanceof CassandraStep.PauseRepairs)
-                || !isPaused.test(context)) {
+        if (position.plan().steps().stream().noneMatch(step -> step.apply() instanceof CassandraStep.PauseRepairs)) {
+            return Optional.empty();
+        }
+        if (!isPaused.test(context)) {
+            context.notes()
+                    .find(NOTE)
+                    .filter(pause -> context.now().isAfter(pause.checkedAt().plus(REPAIR_CYCLE)))
+                    .ifPresent(pause -> context.notes().remove(NOTE));
             return Optional.empty();
         }
         ReaperPause pause = updatePause(context);

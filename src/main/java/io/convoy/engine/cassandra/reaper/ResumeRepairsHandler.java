@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Points Reaper at a live node of the step's datacenter, then resumes the schedules and repair runs that Convoy paused.
@@ -51,6 +53,12 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
         if (reaperClusterName.isEmpty()) {
             return Outcome.done("Reaper does not know the cluster " + ring.clusterName());
         }
+        List<String> waivers = listWaiversThatForbidRepairs(ring, context);
+        if (!waivers.isEmpty()) {
+            return Outcome.done(
+                    "Reaper stays paused, because a repair could bring deleted rows back to the old nodes. Waived: "
+                            + String.join(", ", waivers));
+        }
         List<String> liveNodes = ReaperSeeds.listLiveNodes(clusterConnections, ring, step.datacenter());
         if (liveNodes.isEmpty()) {
             return Outcome.waiting(
@@ -83,5 +91,25 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
                 + reaper.get().listActiveJobs(reaperClusterName.get()).size()
                 + " active schedules and running repairs");
         return new Outcome.Done(evidence);
+    }
+
+    /** A waived table may have deleted rows on the new nodes. They must not reach a datacenter that a rollback returns to. */
+    private static List<String> listWaiversThatForbidRepairs(Ring ring, StepContext context) {
+        Optional<MigrationTarget> target = context.cluster().target();
+        boolean hasOldNodes = target.stream()
+                .flatMap(move -> move.datacenters().stream())
+                .flatMap(datacenter -> datacenter.replaces().stream())
+                .anyMatch(source -> !ring.peersIn(source).isEmpty());
+        if (!hasOldNodes || context.direction() == RunState.Direction.BACK) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Waiver.listIn(context.notes()).stream()
+                                .map(waiver -> waiver.objection().name()),
+                        target.stream().flatMap(move -> move.waivers().keySet().stream()))
+                .filter(name -> name.startsWith("table:") || name.startsWith("deleted-rows:"))
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

@@ -24,12 +24,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -61,7 +61,9 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
     public Outcome advance(CheckFiles step, StepContext context, StepMemory<CheckedFiles> memory) {
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         Ring ring = Ring.of(clusterConnections);
-        List<Peer> nodes = ring.peersIn(step.datacenter());
+        List<Peer> nodes = step.listDatacenters().stream()
+                .flatMap(datacenter -> ring.peersIn(datacenter).stream())
+                .toList();
         NavigableSet<String> keyspaces =
                 new TreeSet<>(SchemaReader.readReplications(clusterConnections.connectToAnyNode())
                         .keySet());
@@ -129,11 +131,13 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                 .results();
     }
 
-    /** Returns the nodes of the first rack that still has files to check. */
+    /** Returns the nodes of each datacenter's first rack that still has files to check. */
     static List<Peer> selectNextRack(List<Peer> unfinishedNodes) {
-        Optional<String> rack = unfinishedNodes.stream().map(Peer::rack).min(Comparator.naturalOrder());
+        Map<String, String> racks = unfinishedNodes.stream()
+                .collect(Collectors.toMap(
+                        Peer::datacenter, Peer::rack, BinaryOperator.<String>minBy(Comparator.naturalOrder())));
         return unfinishedNodes.stream()
-                .filter(node -> rack.equals(Optional.of(node.rack())))
+                .filter(node -> node.rack().equals(racks.get(node.datacenter())))
                 .toList();
     }
 
@@ -143,16 +147,17 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
             NavigableSet<String> keyspaces,
             Map<String, String> lastCheckedByHostId,
             Map<String, NodeFileCheck.CheckStatus> statusByNode) {
+        String datacenters = String.join(" and ", step.listDatacenters());
         List<String> damageReports = describeFailures(statusByNode, true);
         List<String> transientFailures = describeFailures(statusByNode, false);
         if (damageReports.isEmpty() && !transientFailures.isEmpty()) {
-            return Outcome.retry("Files of " + step.datacenter() + " could not be checked: "
+            return Outcome.retry("Files of " + datacenters + " could not be checked: "
                     + String.join("; ", transientFailures) + ". What was whole is not checked again");
         }
         if (!damageReports.isEmpty()) {
             return Outcome.giveUp(
                     CassandraCode.FILES_DAMAGED,
-                    "Files of " + step.datacenter() + " are damaged: "
+                    "Files of " + datacenters + " are damaged: "
                             + String.join("; ", damageReports)
                             + ". None of them has been copied. On a node with a damaged file run 'nodetool scrub KEYSPACE"
                             + " TABLE', then 'nodetool repair --full KEYSPACE TABLE', which brings back what scrub had to"
@@ -166,7 +171,7 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                 .sum();
         if (completedChecks == totalChecks) {
             return Outcome.done("All files of " + Plurals.format(keyspaces.size(), "keyspace") + " on "
-                    + Plurals.format(nodes.size(), "node") + " of " + step.datacenter()
+                    + Plurals.format(nodes.size(), "node") + " of " + datacenters
                     + " have the checksums that were written with them");
         }
         return new Outcome.Waiting(

@@ -3,14 +3,19 @@ package io.convoy.engine.cassandra.rebuild;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.connection.UnreachableException;
+import io.convoy.engine.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.engine.cassandra.model.OwnedRange;
+import io.convoy.engine.cassandra.preflight.WorkRates;
+import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.engine.cassandra.streams.DefaultSourceAssignment;
 import io.convoy.engine.cassandra.streams.RebuildNodes;
 import io.convoy.engine.cassandra.streams.ReplicaRing;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.migration.plan.model.Replication;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +29,7 @@ import java.util.stream.Collectors;
 import javax.management.ObjectName;
 
 /**
- * Caches what every poll of one cluster's rebuild would otherwise read or compute again: the ring members (for a few
+ * Caches what every poll of one datacenter's rebuild would otherwise read or compute again: the ring members (for a few
  * seconds), the keyspace sizes, and the choice of which old node streams each range to each new node (until the ring
  * changes).
  *
@@ -37,6 +42,7 @@ final class RebuildClusterCache {
 
     private final Map<Replication, CachedAssignment> assignmentsByReplication = new HashMap<>();
     private final Map<String, Long> keyspaceSizes = new HashMap<>();
+    private final Map<String, Duration> paxosRepairTimes = new HashMap<>();
     private final RebuildCallTracker callTracker = new RebuildCallTracker();
     private final CallSizer callSizer = new CallSizer();
     private final NodeBacklogMonitor backlogMonitor = new NodeBacklogMonitor();
@@ -75,6 +81,32 @@ final class RebuildClusterCache {
         Ring ring = Ring.of(clusterConnections);
         cachedRing = Optional.of(new CachedRing(ring, System.nanoTime()));
         return ring;
+    }
+
+    /** Returns the whole minutes that a new node's first call for each keyspace is expected to take before it streams. */
+    synchronized Map<String, Duration> getPaxosRepairTimes(
+            RebuildDatacenter step, RebuildSnapshot snapshot, ClusterConnections clusterConnections) {
+        if (!paxosRepairTimes.keySet().containsAll(step.keyspaces())) {
+            String node = RebuildSnapshot.connectToAnyNode(clusterConnections, snapshot.nodes())
+                    .address();
+            if (RebuildStreamThrottle.canLimitPaxosRepair(clusterConnections, node)) {
+                long tokens = getRing(clusterConnections).peers().stream()
+                        .mapToLong(Peer::tokenCount)
+                        .sum();
+                SchemaReader.readKeyspaces(clusterConnections.connectToAnyNode()).stream()
+                        .filter(keyspace -> step.keyspaces().contains(keyspace.name()))
+                        .forEach(keyspace -> paxosRepairTimes.put(
+                                keyspace.name(),
+                                WorkRates.estimatePaxosRepair(
+                                                keyspace,
+                                                tokens,
+                                                keyspace.replication().replicasIn(step.datacenter()),
+                                                snapshot.hostIds().size())
+                                        .truncatedTo(ChronoUnit.MINUTES)));
+            }
+            step.keyspaces().forEach(keyspace -> paxosRepairTimes.putIfAbsent(keyspace, Duration.ZERO));
+        }
+        return Map.copyOf(paxosRepairTimes);
     }
 
     /** Discards the cached ring, so that the next poll reads it again. */

@@ -17,6 +17,7 @@ import io.convoy.engine.cassandra.streams.RebuildPlan;
 import io.convoy.migration.execution.guard.GateHistory;
 import io.convoy.migration.execution.notes.CopyHistory;
 import io.convoy.migration.execution.notes.FreezeCycle;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.Tuning;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -30,14 +31,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -56,6 +60,8 @@ import java.util.stream.Collectors;
  * <li>{@link TableChangeRecovery} has a keyspace copied again if one of its tables is truncated meanwhile, or
  * asks the operator if clients may already use the new nodes.
  * <li>Calls are sized to end before the next gap of the {@link FreezeCycle}, in which tables may be changed.
+ * <li>The datacenters of one step are rebuilt side by side. They share the gaps, the throttle and the latency brake, and
+ * none starts a call while another resets a keyspace.
  * </ol>
  *
  * <p>Every call is safe to repeat, so Convoy may crash at any time and resume from the progress stored between polls.
@@ -72,13 +78,24 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     /** A call is visible as a stream within this time. */
     private static final Duration STREAM_START_TIME = Duration.ofSeconds(30);
 
+    /** The progress of each datacenter but the first, whose progress is the step's memory. */
+    private static final NoteKey<RebuildMemory> MEMORY_KEY = new NoteKey<>("rebuild/progress", RebuildMemory.class);
+
     private final CassandraConnections connections;
     private final WithdrawnReplicas withdrawnReplicas;
     private final GateHistory gates;
     private final RebuildSettings settings;
     private final RebuildStreamThrottle streamThrottle;
-    private final Map<ClusterConnections, RebuildClusterCache> cachesByCluster =
+    private final Map<ClusterConnections, Map<String, RebuildClusterCache>> cachesByCluster =
             Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** One datacenter's part of a poll. */
+    private record Copy(
+            RebuildDatacenter step,
+            StepContext context,
+            RebuildClusterCache cache,
+            TableChangeRecovery recovery,
+            StepMemory<RebuildMemory> memory) {}
 
     public RebuildHandler(
             CassandraConnections connections,
@@ -96,35 +113,109 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     @Override
     public Outcome advance(RebuildDatacenter planned, StepContext context, StepMemory<RebuildMemory> memory) {
         RebuildDatacenter step = planned.withThrottle(Tuning.findThrottle(context.notes(), planned.bytesPerSecond()));
+        List<Copy> copies = List.of();
         try {
-            ClusterConnections clusterConnections = connections.forCluster(context.cluster());
-            RebuildClusterCache cache = cacheOf(clusterConnections);
-            TableChangeRecovery recovery =
-                    new TableChangeRecovery(connections, cache, step, context, withdrawnReplicas, gates);
-            Supplier<Outcome> poll = () -> recovery.objectToSuspectTables(
-                    pollRebuild(step, clusterConnections, cache, recovery, context, memory));
-            Outcome outcome = recovery.advance(memory, false).orElseGet(poll);
+            copies = listCopies(step, context, memory);
+            Outcome outcome = pollCopies(copies, context, false);
             if (!isFinal(outcome)) {
-                return recovery.objectToRepeatedResets(outcome);
+                return applyAll(copies, outcome, TableChangeRecovery::objectToRepeatedResets);
             }
             // The cached ring may be outdated. Before ending the step, confirm the outcome with a freshly read ring.
-            cache.invalidateRing();
-            Outcome confirmedOutcome = recovery.advance(memory, true).orElseGet(poll);
+            copies.forEach(copy -> copy.cache.invalidateRing());
+            Outcome confirmedOutcome = pollCopies(copies, context, true);
             if (isFinal(confirmedOutcome)) {
                 streamThrottle.restoreAllSettings(context.cluster());
             }
-            return recovery.addEvidence(confirmedOutcome) instanceof Outcome.Done done
-                    ? qualifyEvidence(done, step, clusterConnections, cache)
+            return applyAll(copies, confirmedOutcome, TableChangeRecovery::addEvidence) instanceof Outcome.Done done
+                    ? qualifyEvidence(done, step, connections.forCluster(context.cluster()), copies.get(0).cache)
                     : confirmedOutcome;
         } catch (UnreachableException | UnreachableClusterException e) {
             return Outcome.waiting(
                     "Convoy cannot observe the cluster; its rebuilds continue meanwhile: " + e.getMessage(),
                     RETRY_INTERVAL);
+        } finally {
+            copies.stream().skip(1).forEach(RebuildHandler::saveMemory);
         }
     }
 
-    private RebuildClusterCache cacheOf(ClusterConnections clusterConnections) {
-        return cachesByCluster.computeIfAbsent(clusterConnections, ignored -> new RebuildClusterCache());
+    private static void saveMemory(Copy copy) {
+        NoteKey<RebuildMemory> key = MEMORY_KEY.child(copy.context.step());
+        copy.memory.get().ifPresentOrElse(progress -> copy.context.notes().put(key, progress), () -> copy.context
+                .notes()
+                .remove(key));
+    }
+
+    /** A step that has lost its memory starts over in all datacenters. */
+    private List<Copy> listCopies(RebuildDatacenter step, StepContext context, StepMemory<RebuildMemory> memory) {
+        Map<String, RebuildClusterCache> caches = cachesByCluster.computeIfAbsent(
+                connections.forCluster(context.cluster()), ignored -> new ConcurrentHashMap<>());
+        List<Copy> copies = new ArrayList<>();
+        for (RebuildDatacenter part : step.split().toList()) {
+            StepContext own = copies.isEmpty() ? context : context.forPart(part.datacenter());
+            RebuildClusterCache cache = caches.computeIfAbsent(part.datacenter(), ignored -> new RebuildClusterCache());
+            copies.add(new Copy(
+                    part,
+                    own,
+                    cache,
+                    new TableChangeRecovery(connections, cache, part, own, withdrawnReplicas, gates),
+                    copies.isEmpty()
+                            ? memory
+                            : new StepMemory<>(
+                                    memory.get().flatMap(any -> context.notes().find(MEMORY_KEY.child(own.step()))))));
+        }
+        return copies;
+    }
+
+    private Outcome pollCopies(List<Copy> copies, StepContext context, boolean isLastCheck) {
+        List<Outcome> recoveries = new ArrayList<>();
+        copies.forEach(copy -> copy.recovery.advance(copy.memory, isLastCheck).ifPresent(recoveries::add));
+        if (!recoveries.isEmpty()) {
+            return recoveries.get(0);
+        }
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        List<RebuildSnapshot> snapshots = new ArrayList<>();
+        Set<String> liveSources = new HashSet<>();
+        for (Copy copy : copies) {
+            RebuildSnapshot snapshot = RebuildSnapshot.read(clusterConnections, copy.step, copy.cache, copy.context);
+            if (snapshot.obstacle().isPresent()) {
+                return Outcome.giveUp("Rebuild of " + copy.step.datacenter() + " from " + copy.step.source()
+                        + " is not possible: " + snapshot.obstacle().get());
+            }
+            snapshots.add(snapshot);
+            liveSources.addAll(snapshot.liveSources());
+        }
+        Map<String, Outcome> outcomes = new LinkedHashMap<>();
+        long backlog = 0;
+        for (int index = 0; index < copies.size(); index++) {
+            Copy copy = copies.get(index);
+            RebuildSnapshot snapshot = snapshots.get(index);
+            CallTimes times = new CallTimes(
+                    context.streams().requestStart().orElse(Duration.ZERO),
+                    CallTimes.findAmpleTime(copy.step, context),
+                    copy.cache.getPaxosRepairTimes(copy.step, snapshot, clusterConnections));
+            RebuildPollResult result = pollRebuild(copy, clusterConnections, snapshot, liveSources, times);
+            Outcome outcome = result.toOutcome(copy.step, settings, times, context.now());
+            RebuildMemory progress = result.state().toMemory();
+            copy.memory.set(outcome instanceof Outcome.Failed ? progress.withoutFailures() : progress);
+            outcomes.put(copy.step.datacenter(), outcome);
+            backlog += new RebuildProgress(
+                            result.remainingPlan(),
+                            snapshot,
+                            result.reports().results(),
+                            result.reports().failures())
+                    .estimateRemainingBytes();
+        }
+        context.recordBacklog(backlog, CopyHistory.CopyUnit.BYTES);
+        return applyAll(copies, RebuildPollResult.combine(outcomes), TableChangeRecovery::objectToSuspectTables);
+    }
+
+    private static Outcome applyAll(
+            List<Copy> copies, Outcome outcome, BiFunction<TableChangeRecovery, Outcome, Outcome> change) {
+        Outcome changed = outcome;
+        for (Copy copy : copies) {
+            changed = change.apply(copy.recovery, changed);
+        }
+        return changed;
     }
 
     /**
@@ -136,9 +227,10 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             return true;
         }
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
-        RebuildClusterCache cache = cacheOf(clusterConnections);
+        List<Copy> copies = listCopies(step, context, new StepMemory<>(Optional.empty()));
         try {
-            List<String> targets = cache.getRing(clusterConnections).peersIn(step.datacenter()).stream()
+            List<String> targets = copies.stream()
+                    .flatMap(copy -> copy.cache.getRing(clusterConnections).peersIn(copy.step.datacenter()).stream())
                     .map(Peer::address)
                     .toList();
             Map<String, Boolean> isStreaming = NodeResponses.queryAll(
@@ -150,8 +242,10 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             if (targets.isEmpty() || isStreaming.size() < targets.size() || isStreaming.containsValue(true)) {
                 return false;
             }
-            new TableChangeRecovery(connections, cache, step, context, withdrawnReplicas, gates).beginGap();
-            targets.forEach(cache.callSizer()::discardCall);
+            for (Copy copy : copies) {
+                copy.recovery.beginGap();
+                targets.forEach(copy.cache.callSizer()::discardCall);
+            }
             return true;
         } catch (UnreachableException | UnreachableClusterException e) {
             return false;
@@ -179,32 +273,29 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         return outcome instanceof Outcome.Done || (outcome instanceof Outcome.Failed failed && !failed.retryable());
     }
 
-    private Outcome pollRebuild(
-            RebuildDatacenter step,
+    private RebuildPollResult pollRebuild(
+            Copy copy,
             ClusterConnections clusterConnections,
-            RebuildClusterCache cache,
-            TableChangeRecovery recovery,
-            StepContext context,
-            StepMemory<RebuildMemory> memory) {
+            RebuildSnapshot snapshot,
+            Set<String> liveSources,
+            CallTimes times) {
+        RebuildDatacenter step = copy.step;
+        RebuildClusterCache cache = copy.cache;
+        StepContext context = copy.context;
         Instant now = context.now();
-        RebuildSnapshot snapshot = RebuildSnapshot.read(clusterConnections, step, cache, context);
-        if (snapshot.obstacle().isPresent()) {
-            return Outcome.giveUp("Rebuild of " + step.datacenter() + " from " + step.source() + " is not possible: "
-                    + snapshot.obstacle().get());
-        }
-        new RebuildRingTracker(context.notes(), context.step()).followRing(snapshot, memory);
-        RebuildState state =
-                new RebuildState(snapshot.keyspaces(), memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
+        new RebuildRingTracker(context.notes(), context.step()).followRing(snapshot, copy.memory);
+        RebuildState state = new RebuildState(
+                snapshot.keyspaces(), copy.memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
 
         RebuildPlan plan = planRemainingWork(snapshot, state);
-        Duration callTime = context.streams().requestStart().orElse(Duration.ZERO);
+
         Set<String> activeNodes = plan.isComplete() && state.openCallsByNode().isEmpty()
                 ? Set.of()
                 : state.selectActiveNodes(
                         plan,
                         snapshot.liveNodes(),
                         snapshot.nodes().racks(),
-                        adaptToClientLatency(step, clusterConnections, snapshot, context),
+                        adaptToClientLatency(step, clusterConnections, liveSources, context),
                         now);
         NodeResponses<NodeRebuildRunner.NodeRebuildReport> reports = NodeResponses.queryAll(
                 activeNodes,
@@ -215,7 +306,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                         state,
                         createSchedule(plan, state),
                         createPaxosLimiter(context, state, activeNodes),
-                        callTime,
+                        times,
                         now),
                 connections.executor());
         reports.results().forEach((target, report) -> state.applyReport(target, report, now));
@@ -226,21 +317,10 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         boolean anyCallCompleted = reports.results().values().stream()
                 .anyMatch(report -> !report.completedCalls().isEmpty());
         RebuildPlan remainingPlan = anyCallCompleted ? planRemainingWork(snapshot, state) : plan;
-        recovery.recordProgress(remainingPlan.incompleteKeyspaces());
-        context.recordBacklog(
-                new RebuildProgress(remainingPlan, snapshot, reports.results(), reports.failures())
-                        .estimateRemainingBytes(),
-                CopyHistory.CopyUnit.BYTES);
-        Outcome outcome = new RebuildPollResult(
-                        snapshot,
-                        state,
-                        remainingPlan,
-                        reports,
-                        cache.backlogMonitor().findBackloggedNodes(activeNodes))
-                .toOutcome(step, settings, now);
-        memory.set(outcome instanceof Outcome.Failed ? state.toMemory().withoutFailures() : state.toMemory());
+        copy.recovery.recordProgress(remainingPlan.incompleteKeyspaces());
         context.streams().reportRunning(isStreaming(state, reports, now));
-        return outcome;
+        return new RebuildPollResult(
+                snapshot, state, remainingPlan, reports, cache.backlogMonitor().findBackloggedNodes(activeNodes));
     }
 
     /** The call of a node that has stopped answering does not count, so that the other nodes need not wait for it. */
@@ -261,12 +341,12 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     private int adaptToClientLatency(
             RebuildDatacenter step,
             ClusterConnections clusterConnections,
-            RebuildSnapshot snapshot,
+            Set<String> liveSources,
             StepContext context) {
         AdaptiveConcurrencyLimit concurrencyLimit =
-                clusterConnections.updateConcurrencyLimit(snapshot.liveSources(), connections.executor());
+                clusterConnections.updateConcurrencyLimit(liveSources, connections.executor());
         streamThrottle.applyLimits(
-                context.cluster(), context.run(), snapshot.liveSources(), step.bytesPerSecond(), concurrencyLimit);
+                context.cluster(), context.run(), liveSources, step.bytesPerSecond(), concurrencyLimit);
         return concurrencyLimit.scaleTo(step.concurrency());
     }
 
@@ -299,7 +379,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             RebuildState state,
             CallSchedule schedule,
             BiConsumer<RebuildCall, List<RebuildCall>> beforeCall,
-            Duration callTime,
+            CallTimes times,
             Instant now) {
         RebuildCallTracker callTracker = cache.callTracker();
         return target -> new NodeRebuildRunner(
@@ -312,7 +392,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                         Optional.ofNullable(state.openCallsByNode().get(target)),
                         () -> state.canStartCall(target, now)
                                         && cache.backlogMonitor().canStartCall(clusterConnections.jmxNode(target), now)
-                                ? createTimedCall(step, target, callTime, schedule, cache.callSizer(), now)
+                                ? createTimedCall(step, target, times, schedule, cache.callSizer(), now)
                                 : Optional.empty(),
                         now,
                         settings.pollBudget());
@@ -321,13 +401,17 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     private static Optional<RebuildCall> createTimedCall(
             RebuildDatacenter step,
             String target,
-            Duration callTime,
+            CallTimes times,
             CallSchedule schedule,
             CallSizer sizer,
             Instant now) {
-        long bytes = sizer.sizeNextCall(target, callTime, step.bytesPerSecond(), now);
-        Optional<RebuildCall> call = callTime.isZero() ? Optional.empty() : schedule.nextCall(target, bytes);
-        call.ifPresent(started -> sizer.recordStart(started, schedule.estimateBytes(started), now));
+        Duration paxosRepair =
+                schedule.findKeyspaceToBegin(target).map(times::findPaxosRepair).orElse(Duration.ZERO);
+        Optional<Duration> streamTime = times.findStreamTime(paxosRepair);
+        long bytes = sizer.sizeNextCall(target, streamTime.orElse(Duration.ZERO), step.bytesPerSecond(), now);
+        Optional<RebuildCall> call = streamTime.flatMap(any -> schedule.nextCall(target, bytes));
+        call.filter(any -> paxosRepair.isZero())
+                .ifPresent(started -> sizer.recordStart(started, schedule.estimateBytes(started), now));
         return call;
     }
 

@@ -10,7 +10,10 @@ import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,7 +43,7 @@ record RebuildPollResult(
      */
     private static final Duration POLL_DELAY_PER_NODE = Duration.ofMillis(50);
 
-    Outcome toOutcome(RebuildDatacenter step, RebuildSettings settings, Instant now) {
+    Outcome toOutcome(RebuildDatacenter step, RebuildSettings settings, CallTimes times, Instant now) {
         if (remainingPlan.isComplete() && state.openCallsByNode().isEmpty()) {
             return new Outcome.Done(describeEvidence(step));
         }
@@ -48,10 +51,51 @@ record RebuildPollResult(
         if (failureMessage.isPresent()) {
             return Outcome.retry(failureMessage.get());
         }
-        return RebuildWarnings.stalledStreamMessage(snapshot, state, settings, now)
+        return RebuildWarnings.stalledStreamMessage(snapshot, state, settings, times, now)
                 .<Outcome>map(
                         reason -> new Outcome.Blocked(CassandraCode.REBUILD_BLOCKED, reason, BLOCKED_POLL_INTERVAL))
                 .orElseGet(() -> new Outcome.Waiting(describeProgress(now), nextPollDelay()));
+    }
+
+    /** Returns the outcome of a step from that of each datacenter. A failure comes first, then a request to the operator. */
+    static Outcome combine(Map<String, Outcome> byDatacenter) {
+        Collection<Outcome> outcomes = byDatacenter.values();
+        return outcomes.stream()
+                .filter(outcome -> outcomes.size() == 1 || outcome instanceof Outcome.Failed)
+                .findFirst()
+                .or(() -> outcomes.stream()
+                        .filter(outcome -> !(outcome instanceof Outcome.Waiting || outcome instanceof Outcome.Done))
+                        .findFirst())
+                .orElseGet(() -> combineProgress(byDatacenter));
+    }
+
+    private static Outcome combineProgress(Map<String, Outcome> byDatacenter) {
+        List<String> evidence = new ArrayList<>();
+        List<String> details = new ArrayList<>();
+        List<Outcome.Waiting> waits = new ArrayList<>();
+        byDatacenter.forEach((datacenter, outcome) -> {
+            if (outcome instanceof Outcome.Waiting waiting) {
+                waits.add(waiting);
+                details.add(datacenter + ": " + waiting.progress().detail());
+            } else {
+                evidence.addAll(((Outcome.Done) outcome).evidence());
+            }
+        });
+        double remaining = waits.stream()
+                .mapToDouble(wait -> 1 - wait.progress().fraction().orElse(0))
+                .sum();
+        return waits.isEmpty()
+                ? new Outcome.Done(evidence)
+                : new Outcome.Waiting(
+                        Progress.of(
+                                String.join(". ", details),
+                                1 - remaining / byDatacenter.size(),
+                                waits.stream()
+                                        .flatMap(wait -> wait.progress().parts().stream())
+                                        .toList()),
+                        Collections.min(waits.stream()
+                                .map(Outcome.Waiting::checkAgainAfter)
+                                .toList()));
     }
 
     private Progress describeProgress(Instant now) {

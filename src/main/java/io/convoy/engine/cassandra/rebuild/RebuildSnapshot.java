@@ -139,7 +139,7 @@ record RebuildSnapshot(
                         + "): Cassandra would stream nothing and report success");
     }
 
-    private static StorageService connectToAnyNode(ClusterConnections clusterConnections, RebuildNodes nodes) {
+    static StorageService connectToAnyNode(ClusterConnections clusterConnections, RebuildNodes nodes) {
         List<String> failures = new ArrayList<>();
         for (String address : Stream.of(nodes.sources(), nodes.targets())
                 .flatMap(addresses -> new TreeSet<>(addresses).stream())

@@ -44,12 +44,13 @@ final class RebuildWarnings {
      * because only restarting a Cassandra process ends such a stream.
      */
     static Optional<String> stalledStreamMessage(
-            RebuildSnapshot snapshot, RebuildState state, RebuildSettings settings, Instant now) {
+            RebuildSnapshot snapshot, RebuildState state, RebuildSettings settings, CallTimes times, Instant now) {
         return state.openCallsByNode().values().stream()
                 .filter(openCall ->
                         snapshot.liveNodes().contains(openCall.call().target()))
-                .filter(openCall ->
-                        Duration.between(openCall.lastProgressAt(), now).compareTo(settings.stallTimeout()) > 0)
+                .filter(openCall -> Duration.between(openCall.lastProgressAt(), now)
+                                .compareTo(settings.stallTimeout().plus(times.findAllowedSilence(openCall)))
+                        > 0)
                 .findFirst()
                 .map(openCall -> describeStall(snapshot, openCall, now));
     }

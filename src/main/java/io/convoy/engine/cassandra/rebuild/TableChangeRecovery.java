@@ -224,7 +224,7 @@ final class TableChangeRecovery {
                 .map(row -> row.get(1) + " was " + row.get(2) + " during the copy. Consequence: " + row.get(3))
                 .distinct()
                 .forEach(evidence::add);
-        return new Outcome.Done(evidence);
+        return new Outcome.Done(evidence.stream().distinct().toList());
     }
 
     private TableChangeLog checkTables(TableChangeLog log) {
@@ -263,6 +263,13 @@ final class TableChangeRecovery {
 
     private Outcome advanceReset(Reset reset, StepMemory<RebuildMemory> memory) {
         String keyspace = reset.cause().keyspace();
+        String holder = withdrawnReplicas
+                .listDatacentersByKeyspace(context.cluster().name())
+                .get(keyspace);
+        if (holder != null && !holder.equals(step.datacenter())) {
+            // Two resets of one keyspace would overwrite each other's replication.
+            return awaitReset(reset, "its reset in " + holder + " ends first");
+        }
         KeyspaceReset action = new KeyspaceReset(connections, clusterConnections, step, cache.cleanups());
         memory.set(memory.get().orElse(RebuildMemory.EMPTY).withoutProgressOf(keyspace));
         withdrawnReplicas.record(

@@ -97,13 +97,24 @@ public final class CallSchedule {
 
     /** Like {@link #nextCall(String)}, with a further limit for the call's size. */
     public synchronized Optional<RebuildCall> nextCall(String target, long maxBytes) {
+        return findNextWork(target)
+                .map(keyspaceWork -> buildCall(target, keyspaceWork, (double) Math.min(bytesPerCall, maxBytes)));
+    }
+
+    /** Returns the keyspace of the node's next call, if that is its first for this keyspace. */
+    public synchronized Optional<String> findKeyspaceToBegin(String target) {
+        return findNextWork(target)
+                .filter(keyspaceWork -> keyspaceWork.countCompletedReads(target) == 0)
+                .map(keyspaceWork -> keyspaceWork.keyspaceToRebuild().keyspace());
+    }
+
+    private Optional<KeyspaceRebuildWork> findNextWork(String target) {
         return plan.keyspaces().stream()
                 .filter(keyspaceWork -> !remainingReads(target, keyspaceWork).isEmpty())
                 .max(Comparator.<KeyspaceRebuildWork>comparingInt(
                                 keyspaceWork -> keyspaceWork.countCompletedReads(target) > 0 ? 1 : 0)
                         .thenComparingLong(
-                                keyspaceWork -> keyspaceWork.keyspaceToRebuild().bytesPerNode()))
-                .map(keyspaceWork -> buildCall(target, keyspaceWork, (double) Math.min(bytesPerCall, maxBytes)));
+                                keyspaceWork -> keyspaceWork.keyspaceToRebuild().bytesPerNode()));
     }
 
     /** Estimates the bytes that a call streams. */

@@ -113,6 +113,24 @@ public record StepContext(
                 PollCache.create());
     }
 
+    /** Returns the context for a part of the step that keeps its own notes. */
+    public StepContext forPart(String name) {
+        return new StepContext(
+                run,
+                new StepId(step + "+" + name),
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                confirmation,
+                notes,
+                proof,
+                windDown,
+                streams,
+                cache);
+    }
+
     public StepContext withProof(DeletionProof newProof) {
         return new StepContext(
                 run,

@@ -225,9 +225,9 @@ final class CassandraStepDescriptions {
             new StepDescription<>(
                     CheckFiles.class,
                     s -> "No data file of " + describeKeyspaces(s.keyspaces()) + " is damaged on any node of "
-                            + code(s.datacenter()) + ".",
+                            + codes(s.listDatacenters()) + ".",
                     s -> "nodetool verify --force " + String.join("; nodetool verify --force ", s.keyspaces())
-                            + ", on every node of " + s.datacenter(),
+                            + ", on every node of " + String.join(" and ", s.listDatacenters()),
                     new ClientImpact(
                             "Every node reads its files once from disk, one rack after the other; fewer nodes at a time while clients wait."),
                     new ResidualRisk("Tables without compression whose files were written with the damage in them.")),
@@ -282,20 +282,28 @@ final class CassandraStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     RebuildDatacenter.class,
-                    s -> "Every node of " + code(s.datacenter()) + " has copied every range that it owns of "
-                            + describeKeyspaces(s.keyspaces()) + " from " + code(s.source()) + ", at most "
-                            + s.concurrency()
-                            + " at a time"
-                            + s.bytesPerSecond()
-                                    .map(rate -> ", with " + new ByteSize(rate) + " a second from each source node")
-                                    .orElse("")
-                            + s.longestFreeze()
-                                    .map(longest -> ", pausing for schema changes at least every "
-                                            + DurationText.format(longest))
-                                    .orElse("")
-                            + ".",
-                    s -> "nodetool rebuild --keyspace KEYSPACE --tokens RANGE --sources OLD_REPLICA -- " + s.source()
-                            + ", for every range of every node of " + s.datacenter()
+                    step -> step.split()
+                            .map(s -> "Every node of " + code(s.datacenter())
+                                    + " has copied every range that it owns of "
+                                    + describeKeyspaces(s.keyspaces()) + " from " + code(s.source()) + ", at most "
+                                    + s.concurrency()
+                                    + " at a time"
+                                    + s.bytesPerSecond()
+                                            .map(rate ->
+                                                    ", with " + new ByteSize(rate) + " a second from each source node")
+                                            .orElse("")
+                                    + s.longestFreeze()
+                                            .map(longest -> ", pausing for schema changes at least every "
+                                                    + DurationText.format(longest))
+                                            .orElse("")
+                                    + ".")
+                            .collect(Collectors.joining(" ")),
+                    step -> step.split()
+                                    .map(s ->
+                                            "nodetool rebuild --keyspace KEYSPACE --tokens RANGE --sources OLD_REPLICA -- "
+                                                    + s.source() + ", for every range of every node of "
+                                                    + s.datacenter())
+                                    .collect(Collectors.joining("; "))
                             + ", with a different old replica for each new replica of a range",
                     new ClientImpact(
                             "The source nodes send all their data once, limited by Cassandra's stream throughput. Expect a few"

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The steps that migrate an Apache Cassandra cluster. */
 public sealed interface CassandraStep extends Step {
@@ -184,10 +185,23 @@ public sealed interface CassandraStep extends Step {
     /**
      * Checks the data files of these keyspaces for corruption on every node of the datacenter. Cassandra streams whole
      * files unchanged, including any corruption.
+     *
+     * @param alongside further datacenters that are checked at the same time
      */
-    record CheckFiles(String datacenter, List<String> keyspaces) implements CassandraStep {
+    record CheckFiles(String datacenter, List<String> keyspaces, Optional<List<String>> alongside)
+            implements CassandraStep {
         public CheckFiles {
             keyspaces = List.copyOf(keyspaces);
+            alongside = alongside.filter(others -> !others.isEmpty()).map(List::copyOf);
+        }
+
+        public CheckFiles(String datacenter, List<String> keyspaces) {
+            this(datacenter, keyspaces, Optional.empty());
+        }
+
+        public List<String> listDatacenters() {
+            return Stream.concat(Stream.of(datacenter), alongside.orElse(List.of()).stream())
+                    .toList();
         }
 
         @Override
@@ -230,6 +244,7 @@ public sealed interface CassandraStep extends Step {
      * @param bytesPerSecond the maximum send rate of each source node, or empty to keep the node's configured limit
      * @param longestFreeze how long the schema stays frozen before the copy pauses for schema changes; empty if it
      *     never does
+     * @param alongside further datacenters that are rebuilt at the same time, each from another source
      */
     record RebuildDatacenter(
             String datacenter,
@@ -237,14 +252,64 @@ public sealed interface CassandraStep extends Step {
             List<String> keyspaces,
             int concurrency,
             Optional<Long> bytesPerSecond,
-            Optional<Duration> longestFreeze)
+            Optional<Duration> longestFreeze,
+            Optional<List<Copy>> alongside)
             implements CassandraStep {
+        /** The rebuild of a further datacenter. It shares the step's throttle and freeze. */
+        public record Copy(String datacenter, String source, List<String> keyspaces, int concurrency) {
+            public Copy {
+                keyspaces = List.copyOf(keyspaces);
+            }
+        }
+
         public RebuildDatacenter {
             keyspaces = List.copyOf(keyspaces);
+            alongside = alongside.filter(others -> !others.isEmpty()).map(List::copyOf);
+        }
+
+        public RebuildDatacenter(
+                String datacenter,
+                String source,
+                List<String> keyspaces,
+                int concurrency,
+                Optional<Long> bytesPerSecond,
+                Optional<Duration> longestFreeze) {
+            this(datacenter, source, keyspaces, concurrency, bytesPerSecond, longestFreeze, Optional.empty());
+        }
+
+        /** Joins the steps of single datacenters into one. */
+        public static RebuildDatacenter join(List<RebuildDatacenter> steps) {
+            RebuildDatacenter first = steps.get(0);
+            return new RebuildDatacenter(
+                    first.datacenter,
+                    first.source,
+                    first.keyspaces,
+                    first.concurrency,
+                    first.bytesPerSecond,
+                    first.longestFreeze,
+                    Optional.of(steps.stream()
+                            .skip(1)
+                            .map(step -> new Copy(step.datacenter, step.source, step.keyspaces, step.concurrency))
+                            .toList()));
+        }
+
+        /** Returns one step for each datacenter. */
+        public Stream<RebuildDatacenter> split() {
+            return Stream.concat(
+                            Stream.of(new Copy(datacenter, source, keyspaces, concurrency)),
+                            alongside.orElse(List.of()).stream())
+                    .map(copy -> new RebuildDatacenter(
+                            copy.datacenter,
+                            copy.source,
+                            copy.keyspaces,
+                            copy.concurrency,
+                            bytesPerSecond,
+                            longestFreeze));
         }
 
         public RebuildDatacenter withKeyspaces(List<String> names) {
-            return new RebuildDatacenter(datacenter, source, names, concurrency, bytesPerSecond, longestFreeze);
+            return new RebuildDatacenter(
+                    datacenter, source, names, concurrency, bytesPerSecond, longestFreeze, alongside);
         }
 
         /** Creates a step that keeps the source nodes' configured streaming limits, and never pauses. */
@@ -253,15 +318,15 @@ public sealed interface CassandraStep extends Step {
         }
 
         public RebuildDatacenter withThrottle(Optional<Long> throttle) {
-            return new RebuildDatacenter(datacenter, source, keyspaces, concurrency, throttle, longestFreeze);
+            return new RebuildDatacenter(
+                    datacenter, source, keyspaces, concurrency, throttle, longestFreeze, alongside);
         }
 
         @Override
         public StepTraits traits() {
-            return StepTraits.of(
-                            Flag.COPIES_DATA,
-                            new StepTrait.Rebuilds(datacenter),
-                            new StepTrait.Throttled(bytesPerSecond))
+            return StepTraits.of(Stream.<StepTrait>concat(
+                            Stream.of(Flag.COPIES_DATA, new StepTrait.Throttled(bytesPerSecond)),
+                            split().map(copy -> new StepTrait.Rebuilds(copy.datacenter))))
                     .with(longestFreeze.map(StepTrait.LeavesGaps::new));
         }
     }

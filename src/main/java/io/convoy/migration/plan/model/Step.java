@@ -1,7 +1,7 @@
 package io.convoy.migration.plan.model;
 
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A desired state of a cluster, expressed as plain values. A step does not define how to reach that state; its handler
@@ -48,9 +48,11 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
         return waitsForOperator();
     }
 
-    /** Returns the Cassandra datacenter to which this step streams the existing data, if it is a rebuild. */
-    default Optional<String> findRebuiltDatacenter() {
-        return traits().find(StepTrait.Rebuilds.class).map(StepTrait.Rebuilds::datacenter);
+    /** Lists the Cassandra datacenters to which this step streams the existing data. */
+    default List<String> listRebuiltDatacenters() {
+        return traits().stream(StepTrait.Rebuilds.class)
+                .map(StepTrait.Rebuilds::datacenter)
+                .toList();
     }
 
     static String tagOf(Class<?> stepType) {

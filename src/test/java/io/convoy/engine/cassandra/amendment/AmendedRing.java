@@ -144,13 +144,15 @@ public final class AmendedRing {
             alter(change.keyspace(), change.replication());
         } else if (step instanceof FreezeSchema || step instanceof ReleaseSchema) {
             isFrozen = step instanceof FreezeSchema;
-        } else if (step instanceof RebuildDatacenter rebuild) {
-            assertThat(isFrozen).isTrue();
-            assertThat(keyspaces).allSatisfy((name, replication) -> assertThat(
-                            !rebuild.keyspaces().contains(name) || replication.replicasIn(rebuild.datacenter()) > 0)
-                    .as(name)
-                    .isTrue());
-            rebuild.keyspaces().forEach(keyspace -> unfilled.remove(List.of(keyspace, rebuild.datacenter())));
+        } else if (step instanceof RebuildDatacenter joint) {
+            for (RebuildDatacenter rebuild : joint.split().toList()) {
+                assertThat(isFrozen).isTrue();
+                assertThat(keyspaces).allSatisfy((name, replication) -> assertThat(
+                                !rebuild.keyspaces().contains(name) || replication.replicasIn(rebuild.datacenter()) > 0)
+                        .as(name)
+                        .isTrue());
+                rebuild.keyspaces().forEach(keyspace -> unfilled.remove(List.of(keyspace, rebuild.datacenter())));
+            }
         } else if (step instanceof VerifyDatacenter verify) {
             verify.keyspaces().stream()
                     .map(keyspace -> List.of(keyspace, verify.datacenter()))

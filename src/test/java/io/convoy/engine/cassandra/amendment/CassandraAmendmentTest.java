@@ -7,8 +7,10 @@ import io.convoy.common.base.Digest;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.engine.cassandra.ring.Topology;
+import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.NodeRoute;
 import io.convoy.migration.execution.replan.AmendedRun;
 import io.convoy.migration.execution.replan.AmendmentDraft;
 import io.convoy.migration.execution.replan.Proposal;
@@ -16,6 +18,7 @@ import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RollbackPolicy;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.CheckUnusedKeyspaces;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
@@ -58,6 +61,35 @@ class CassandraAmendmentTest {
 
     static Stream<String> steps() {
         return Stream.concat(Stream.of("preflight", "withdraw-archive", "decommission-127.1.1.1"), REVERSIBLE.stream());
+    }
+
+    @Test
+    void reaperRunsOnlyWhileThePointOfNoReturnWaitsAndIsPausedForALateCopy() {
+        Access access = new Access(
+                List.of(new Endpoint("127.0.1.1", 9042)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NodeRoute.DIRECT,
+                Optional.empty(),
+                Optional.of(new Access.Reaper("http://127.0.0.1:8080", Optional.empty())));
+        Cluster entry = TestClusters.orders(
+                List.of(TestClusters.target(3, Optional.of("dc_old"))), Map.of(), Optional.of(access));
+        AmendedRing ring = new AmendedRing(
+                        new AddDatacenterPlanBuilder(TestClusters.POLICY)
+                                .buildPlan("lab", entry, Optional.of(TestClusters.ring())),
+                        entry)
+                .runTo("point-of-no-return");
+        ring.alter("late", Map.of("dc_old", 2));
+
+        ring.run.amend();
+
+        assertThat(ring.run.listNames())
+                .containsSequence(
+                        "verify-again-dc_new", "resume-repairs-early", "pause-repairs-again", "check-unused-dc_new")
+                .containsSequence(
+                        "verify-dc_new", "resume-repairs-early-2", "point-of-no-return", "pause-repairs-again");
+        assertThat(ring.run.findStep("resume-repairs-early").undo().step()).contains(new CassandraStep.PauseRepairs());
     }
 
     @ParameterizedTest
@@ -238,7 +270,7 @@ class CassandraAmendmentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rebuild-dc_new", "rebuild-dc_new2", "point-of-no-return", "shrink-system_auth"})
+    @ValueSource(strings = {"rebuild-dc_new", "verify-dc_new2", "point-of-no-return", "shrink-system_auth"})
     void aNewKeyspaceMovesToEachOfTwoNewDatacenters(String step) {
         Cluster entry = TestClusters.inTwoDatacenters(List.of(
                 TestClusters.target("dc_new", 2, 3, Optional.of("dc_old")),

@@ -9,6 +9,10 @@ import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.document.PlanSerializer;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
@@ -83,7 +87,7 @@ class SeveralDatacentersPlanTest {
     }
 
     @Test
-    void datacentersJoinTogetherAreRebuiltInTurnAndLeaveAfterOnePointOfNoReturn() {
+    void datacentersJoinAndAreRebuiltTogetherAndLeaveAfterOnePointOfNoReturn() {
         List<String> words = plan.steps().stream().map(step -> step.id().word()).toList();
 
         assertThat(words)
@@ -91,8 +95,9 @@ class SeveralDatacentersPlanTest {
                         "provision-dc_new",
                         "provision-dc_new2",
                         "repair-system_auth",
+                        "replicate-there",
+                        "rebuild-dc_new",
                         "verify-dc_new",
-                        "rebuild-dc_new2",
                         "verify-dc_new2",
                         "prove-no-clients-dc_old",
                         "prove-no-clients-dc_old2",
@@ -108,12 +113,32 @@ class SeveralDatacentersPlanTest {
     }
 
     @Test
-    void eachFreezeCoversEveryExistingDatacenter() {
+    void onlyDatacentersWithDifferentSourcesShareTheirRebuild() {
+        ChangePlan stored = PlanSerializer.fromYaml(PlanSerializer.toYaml(plan));
+
+        assertThat(listRebuilds(stored))
+                .containsExactly(List.of("dc_new from dc_old: [here, shop]", "dc_new2 from dc_old2: [shop, there]"));
+        assertThat(listRebuilds(plan(FIRST, TestClusters.target("dc_new2", 4, 2, Optional.empty()))))
+                .containsExactly(
+                        List.of("dc_new from dc_old: [here, shop]"), List.of("dc_new2 from dc_old: [here, shop]"));
+    }
+
+    private static List<List<String>> listRebuilds(ChangePlan plan) {
+        return new Position(plan, 0, RunState.Direction.FORWARD)
+                .allSteps(CassandraStep.RebuildDatacenter.class)
+                .map(step -> step.split()
+                        .map(copy -> copy.datacenter() + " from " + copy.source() + ": " + copy.keyspaces())
+                        .toList())
+                .toList();
+    }
+
+    @Test
+    void theFreezeCoversEveryExistingDatacenter() {
         assertThat(plan.steps().stream()
                         .map(PlannedStep::apply)
                         .filter(FreezeSchema.class::isInstance)
                         .map(step -> ((FreezeSchema) step).datacenters()))
-                .hasSize(2)
+                .hasSize(1)
                 .containsOnly(List.of("dc_new", "dc_new2", "dc_old", "dc_old2"));
     }
 

@@ -15,10 +15,9 @@ class WorkRatesTest {
     private static final WorkRates RATES = WorkRates.DEFAULT;
 
     @Test
-    void aSmallDatasetIsCopiedByAThirdOfTheNodesAtATime() {
+    void aSmallDatasetIsCopiedWithinAMinute() {
         DatacenterMigration small = move(12, "1GiB", "24MiB");
 
-        assertThat(RATES.chooseRebuildConcurrency(small)).isEqualTo(4);
         assertThat(RATES.estimateRebuild(small)).isLessThan(Duration.ofMinutes(1));
     }
 
@@ -28,9 +27,8 @@ class WorkRatesTest {
 
         assertThat(RATES.estimateRebuild(large)).isBetween(Duration.ofDays(5), Duration.ofDays(6));
         assertThat(RATES.estimateRebuild(move(3, "8TiB", "24MiB"))).isBetween(Duration.ofDays(4), Duration.ofDays(6));
-        assertThat(RATES.chooseRebuildConcurrency(large)).isEqualTo(100);
-        assertThat(RATES.explainRebuildEstimate(large))
-                .contains("at most 1000TiB, sent by 100 of 100 nodes at a time, each at 24MiB");
+
+        assertThat(RATES.explainRebuildEstimate(large)).contains("at most 1000TiB, sent by 100 nodes, each at 24MiB");
     }
 
     @Test
@@ -40,17 +38,13 @@ class WorkRatesTest {
     }
 
     @Test
-    void aLargeNodeIsRoundedUpByAtMostAnEighthAndItsSecondPassIsPlannedBeforeTheWithdrawals() {
+    void aLargeNodeIsRoundedUpByAtMostAnEighth() {
         DatacenterMigration large = move(6, "1030GiB", "24MiB");
         Duration exact = Duration.ofSeconds(1030 * 1024 / 24);
 
         assertThat(RATES.estimateRebuild(large))
                 .isBetween(exact, exact.plus(exact.dividedBy(8)))
                 .isEqualTo(RATES.estimateRebuild(move(6, "1100GiB", "24MiB")));
-        assertThat(large.keyspaces().stream()
-                        .map(keyspace -> RATES.estimateWithdrawal(large, keyspace))
-                        .reduce(Duration.ZERO, Duration::plus))
-                .isCloseTo(RATES.estimateComparison(large), Duration.ofMinutes(5));
     }
 
     private static DatacenterMigration move(int nodes, String load, String limit) {

@@ -20,10 +20,13 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.NodeRoute;
+import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.plan.model.CassandraStep;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -240,6 +243,28 @@ class ReaperPauseLeasesTest {
             assertThatThrownBy(() -> paused.connectToSourceReaper(cluster))
                     .isInstanceOf(UnreachableException.class)
                     .hasMessageContaining("answered 401: set access.reaper.credentials");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"table,dc_old,PAUSED", "deleted-rows,dc_old,PAUSED", "client,dc_old,ACTIVE", "table,dc_new,ACTIVE"})
+    void aWaivedTableKeepsReaperPausedWhileOldNodesRemain(String waived, String datacenter, String state) {
+        Cluster cluster = cluster("env:REAPER");
+        try (CassandraRig rig = rig(cluster);
+                SimulatedConnections nodes = SimulatedRings.connectToSingleNode("127.0.1.1", datacenter)) {
+            server.clusterName = Ring.of(nodes.forCluster(cluster)).clusterName();
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            paused.pauseActiveJobs(cluster, StepDriver.RUN, server.connect(), server.clusterName);
+            Waiver.save(
+                    rig.notes(),
+                    new Waiver(StepObjection.waivable(waived, "shop.rows", ""), "test", "ann", Instant.EPOCH));
+
+            rig.pollUntil(
+                    new ResumeRepairsHandler(nodes, paused),
+                    new CassandraStep.ResumeRepairs(datacenter),
+                    outcome -> true);
+
+            assertThat(server.scheduleStates()).containsEntry("s1", state);
         }
     }
 

@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReaperPauseWatcherTest {
 
@@ -84,6 +86,19 @@ class ReaperPauseWatcherTest {
             assertThat(shown.request().instructions()).hasSize(2);
             assertThat(shown.conditions()).isEqualTo(step.conditions());
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10,true", "17,false"})
+    void aSecondPauseCountsFromTheFirstUnlessReaperHadAWeekInBetween(int day, boolean isWarned) {
+        assertThat(watchOnDay(0)).isEmpty();
+        assertThat(watchOnDay(9)).isPresent();
+        isPaused = false;
+        assertThat(watchOnDay(day)).isEmpty();
+
+        isPaused = true;
+
+        assertThat(watchOnDay(day).isPresent()).isEqualTo(isWarned);
     }
 
     private Optional<Outcome> watchOnDay(int day) {

@@ -20,6 +20,15 @@ class CheckFilesHandlerTest {
         assertThat(CheckFilesHandler.selectNextRack(List.of())).isEmpty();
     }
 
+    @Test
+    void eachDatacenterChecksItsOwnNextRack() {
+        Peer first = peer("10.0.0.1", "a");
+        Peer other = new Peer("10.0.1.1", new Endpoint("10.0.1.1", 9042), "id", "old2", "b", "5.0.9", "v1", 16);
+
+        assertThat(CheckFilesHandler.selectNextRack(List.of(first, peer("10.0.0.2", "b"), other)))
+                .containsExactly(first, other);
+    }
+
     private static Peer peer(String address, String rack) {
         return new Peer(address, new Endpoint(address, 9042), address, "old", rack, "5.0.9", "v1", 16);
     }
