@@ -101,7 +101,7 @@ class FirstCassandraMoveIT {
         String pointOfNoReturn = run.awaitStep("-point-of-no-return");
         strays.assertLateJobStopsThePointOfNoReturn(OLD_NODES.get(0));
         softly.assertThat(page.runThrough("convoy explain")).contains(pointOfNoReturn);
-        shell.replaceExampleValue("290-point-of-no-return", pointOfNoReturn);
+        shell.replaceExampleValue("300-point-of-no-return", pointOfNoReturn);
         softly.assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");
 
         run.awaitLifecycle("DELETED", "orders-us-1", "orders-us-2");

@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.baseline;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
  * @param keepsHints whether every node stores hints
  * @param nodes the counters of each node that responded, by host id; empty in snapshots of older Convoy releases
  */
-@JsonIgnoreProperties({"writes", "undelivered"})
 public record HintLossSnapshot(
         Instant at,
         @JsonProperty("started") Map<String, Long> startTimes,
@@ -40,7 +38,6 @@ public record HintLossSnapshot(
      * @param storageId see {@link NodeHintCounts#readStorageId}
      * @param clientWrites the writes to applications' keyspaces that it has coordinated
      */
-    @JsonIgnoreProperties("hintsForAbsentNodes")
     public record NodeCounters(
             String address,
             String datacenter,

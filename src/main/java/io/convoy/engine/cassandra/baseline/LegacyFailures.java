@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.baseline;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The part of 0.4.0's record that no pass makes up for: the failures after which a rollback must not discard the new replicas. */
-@JsonIgnoreProperties(ignoreUnknown = true)
 record LegacyFailures(List<Failure> losses) {
 
     static final NoteKey<LegacyFailures> KEY = new NoteKey<>("unproven-ranges", LegacyFailures.class);

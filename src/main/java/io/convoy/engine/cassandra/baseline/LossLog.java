@@ -100,7 +100,7 @@ public record LossLog(
     /** Records the start of a copy, which makes up for what happened before the latest reading. */
     void recordCopyStart(RunNotes notes, String datacenter, List<String> keyspaces) {
         Map<String, Instant> starts = new HashMap<>(copiedAt);
-        
+
         keyspaces.forEach(keyspace -> starts.putIfAbsent(datacenter + "/" + keyspace, at));
         if (starts.size() > copiedAt.size()) {
             new LossLog(since, at, nodes, writtenAt, starts, events).saveTo(notes);
@@ -121,8 +121,9 @@ public record LossLog(
         Stream<LossEvent> settings = streamUncountingNodes()
                 .map(node -> LossEvent.of(Cause.UNCOUNTED_HINTS, node.datacenter(), "", copyStart.plusNanos(1)));
         return Stream.concat(events.stream(), settings)
-                .filter(event ->
-                        event.at().isAfter(time) && (event.at().isAfter(copyStart) || event.cause() == Cause.UNRECORDED) && event.canLoseWrite(flow, keyspace))
+                .filter(event -> event.at().isAfter(time)
+                        && (event.at().isAfter(copyStart) || event.cause() == Cause.UNRECORDED)
+                        && event.canLoseWrite(flow, keyspace))
                 .toList();
     }
 
@@ -141,6 +142,13 @@ public record LossLog(
                 .filter(node -> datacenters.test(node.datacenter()))
                 .mapToLong(ObservedNode::countOutstandingHints)
                 .sum();
+    }
+
+    /** Records a loss if the datacenter has outstanding hints. The caller must have seen all its listed hints delivered. */
+    public void recordVanishedHints(RunNotes notes, String datacenter) {
+        if (countOutstandingHints(datacenter::equals) > 0) {
+            record(notes, Cause.VANISHED_HINTS, datacenter, "").settleHints(notes, datacenter::equals);
+        }
     }
 
     /** Stops waiting for the hints that are undelivered now. */

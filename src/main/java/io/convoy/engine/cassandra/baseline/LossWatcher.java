@@ -64,7 +64,8 @@ final class LossWatcher implements RunWatcher {
                                 step instanceof VerifyDatacenter || step instanceof CassandraStep.SetReplication)) {
             readIfDue(position, context);
             position.currentSteps(CassandraStep.RebuildDatacenter.class)
-                    .filter(copy -> position.direction() == Direction.FORWARD).flatMap(CassandraStep.RebuildDatacenter::split)
+                    .filter(copy -> position.direction() == Direction.FORWARD)
+                    .flatMap(CassandraStep.RebuildDatacenter::split)
                     .forEach(copy -> LossLog.find(context.notes())
                             .ifPresent(
                                     log -> log.recordCopyStart(context.notes(), copy.datacenter(), copy.keyspaces())));
@@ -78,11 +79,12 @@ final class LossWatcher implements RunWatcher {
                 .filter(step ->
                         step instanceof CassandraStep.RebuildDatacenter || step instanceof CassandraStep.ProveNoClients)
                 .isPresent();
-        boolean isRecent = LossLog.find(context.notes()).isPresent() && context.notes()
-                .find(NOTE)
-                .filter(last -> context.now().isBefore(last.at().plus(INTERVAL))
-                        && (last.step() == position.step() || !needsOwnReading))
-                .isPresent();
+        boolean isRecent = LossLog.find(context.notes()).isPresent()
+                && context.notes()
+                        .find(NOTE)
+                        .filter(last -> context.now().isBefore(last.at().plus(INTERVAL))
+                                && (last.step() == position.step() || !needsOwnReading))
+                        .isPresent();
         OutageWatch watch = OutageWatch.load(context.notes(), context.now());
         if (isRecent && !watch.isDue(context.now())) {
             return;
@@ -130,7 +132,8 @@ final class LossWatcher implements RunWatcher {
     private HintLossSnapshot readCounters(ClusterConnections nodes, Ring ring, Position position, StepContext context) {
         HintLossSnapshot reading =
                 NodeHintCounts.takeSnapshot(nodes, ring.addresses(), context.now(), connections.executor());
-        if (LossLog.find(context.notes()).isEmpty() && !RestoredRecord.existsIn(context.notes())
+        if (LossLog.find(context.notes()).isEmpty()
+                && !RestoredRecord.existsIn(context.notes())
                 && position.completedSteps(CassandraStep.FreezeSchema.class)
                         .findAny()
                         .isEmpty()) {

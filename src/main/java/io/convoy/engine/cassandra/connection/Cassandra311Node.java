@@ -92,12 +92,12 @@ final class Cassandra311Node extends Cassandra40Node {
 
     @Override
     public int startRepair(String keyspace, Map<String, String> options) {
-        return startAndFollowRepair(keyspace, options);
+        return node.memory().repairs.startAndFollow(node.jmx(), () -> storageService.startRepair(keyspace, options));
     }
 
     @Override
     public List<String> readRepairStatus(int command) {
-        return findFollowedStatus(command);
+        return node.memory().repairs.findStatus(storageService.readStartMillis(), command);
     }
 
     @Override

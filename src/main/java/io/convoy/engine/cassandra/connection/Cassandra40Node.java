@@ -44,28 +44,6 @@ class Cassandra40Node extends Cassandra41Node {
     }
 
     @Override
-    public int startRepair(String keyspace, Map<String, String> options) {
-        return options.getOrDefault("previewKind", "NONE").equals("NONE")
-                ? super.startRepair(keyspace, options)
-                : startAndFollowRepair(keyspace, options);
-    }
-
-    final int startAndFollowRepair(String keyspace, Map<String, String> options) {
-        return node.memory().repairs.startAndFollow(node.jmx(), () -> storageService.startRepair(keyspace, options));
-    }
-
-    @Override
-    public List<String> readRepairStatus(int command) {
-        // The node's own status lacks the result of a preview, so a missed notification makes Convoy read all its rows.
-        List<String> followedStatus = findFollowedStatus(command);
-        return followedStatus.isEmpty() ? super.readRepairStatus(command) : followedStatus;
-    }
-
-    final List<String> findFollowedStatus(int command) {
-        return node.memory().repairs.findStatus(storageService.readStartMillis(), command);
-    }
-
-    @Override
     public final List<String> listRepairingKeyspaces() {
         // Each repair command has a thread pool of its own for as long as it runs.
         return node.jmx().call(beans -> beans.queryNames(REPAIR_POOLS, null)).isEmpty()

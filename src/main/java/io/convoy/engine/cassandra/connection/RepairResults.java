@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.Notification;
 import org.jboss.logging.Logger;
 
 /**
  * Keeps the results of the repairs that this process has started on one node, where the node announces them only as JMX
- * notifications. Cassandra 3.11 does so for every result, and 4.0 for the differences that a preview has found.
+ * notifications. Cassandra 3.11 does so.
  */
 final class RepairResults {
     private static final Logger LOG = Logger.getLogger(RepairResults.class);
@@ -26,7 +25,6 @@ final class RepairResults {
     private static final int ERROR = 2;
     private static final int ABORT = 3;
     private static final int SUCCESS = 4;
-    private static final int NOTIFICATION = 6;
 
     private final Map<Command, List<String>> statuses = new ConcurrentHashMap<>();
 
@@ -90,10 +88,7 @@ final class RepairResults {
         }
         String message = String.valueOf(notification.getMessage());
         return switch (type) {
-            case NOTIFICATION -> message.startsWith("Preview") ? List.of(IN_PROGRESS, message) : status;
-            case SUCCESS ->
-                Stream.concat(Stream.of("COMPLETED", message), status.stream().skip(1))
-                        .toList();
+            case SUCCESS -> List.of("COMPLETED", message);
             case ERROR, ABORT -> List.of("FAILED", message);
             default -> status;
         };

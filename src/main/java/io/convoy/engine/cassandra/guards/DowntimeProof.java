@@ -1,7 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.StepId;
 import io.convoy.engine.cassandra.baseline.HintCounters;
@@ -81,7 +80,6 @@ final class DowntimeProof implements DowntimeBound {
      * @param rehearsal how long the rehearsal has taken
      * @param workedAt when the rehearsal was last polled
      */
-    @JsonIgnoreProperties("catchUps")
     record Preparation(Stage stage, Duration rehearsal, Instant workedAt) {}
 
     @Inject

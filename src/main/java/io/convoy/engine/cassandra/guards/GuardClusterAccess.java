@@ -71,7 +71,7 @@ interface GuardClusterAccess {
 
     List<String> listUndersizedKeyspaces(Cluster cluster, WriteFlow flow, List<String> keyspaces);
 
-void restoreThrottle(Cluster cluster);
+    void restoreThrottle(Cluster cluster);
 
     /** See {@link TableReset#start}. */
     boolean startTableReset(WriteFlow flow, Keyspace keyspace, List<String> tables, StepContext context);

@@ -1,7 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.common.base.DurationText;
-import io.convoy.engine.cassandra.baseline.LossEvent;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.engine.cassandra.ring.Peer;
@@ -133,13 +132,12 @@ final class LastPassGuard implements DeletionGuard {
                         removal,
                         "No pass: no client has written through " + removal.leavingDatacenter() + ", and no quorum of "
                                 + removal.remainingDatacenter() + " has failed");
-return Optional.empty();
-}
-// The HintDeliveryGuard has seen all listed hints delivered, except those for down nodes.
-String origin = removal.leavingDatacenter();
-if (downNodes.isEmpty() && passes.observe().countOutstandingHints(origin::equals) > 0) {
-passes.observe().record(context.notes(), LossEvent.Cause.VANISHED_HINTS, origin, "").settleHints(context.notes(), origin::equals);
-}
+                return Optional.empty();
+            }
+            // The HintDeliveryGuard has seen all listed hints delivered, except those for down nodes.
+            if (downNodes.isEmpty()) {
+                passes.observe().recordVanishedHints(context.notes(), removal.leavingDatacenter());
+            }
         }
         Optional<Outcome> pass = passes.advance(List.of(request));
         if (pass.isEmpty()) {

@@ -163,11 +163,11 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
 
     @Override
     public List<String> listUndersizedKeyspaces(Cluster cluster, WriteFlow flow, List<String> keyspaces) {
-return pulls.listUndersizedKeyspaces(cluster, flow, keyspaces);
-}
+        return pulls.listUndersizedKeyspaces(cluster, flow, keyspaces);
+    }
 
-@Override
-public void restoreThrottle(Cluster cluster) {
+    @Override
+    public void restoreThrottle(Cluster cluster) {
         pulls.restoreThrottle(cluster);
     }
 

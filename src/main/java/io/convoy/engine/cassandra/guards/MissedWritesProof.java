@@ -124,13 +124,17 @@ final class MissedWritesProof implements ClientGateProof {
             return Optional.empty();
         }
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
-String origin = cutover.origin();
-GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
-LossLog log = new Passes(clusterAccess, layout, position, context).observe();
-if (log.hasWrittenAfter(cutover.destination(), Instant.MIN) && log.events().stream().anyMatch(event -> event.isCounted() && event.datacenter().equals(origin))) {
-return Optional.of("Hints were dropped for a node of " + origin + ", and only a rollback pulls those writes");
-}
-List<Peer> holders = layout.ring().peers().stream()
+        String origin = cutover.origin();
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        LossLog log = new Passes(clusterAccess, layout, position, context).observe();
+        if (log.hasWrittenAfter(cutover.destination(), Instant.MIN)
+                && log.events().stream()
+                        .anyMatch(
+                                event -> event.isCounted() && event.datacenter().equals(origin))) {
+            return Optional.of(
+                    "Hints were dropped for a node of " + origin + ", and only a rollback pulls those writes");
+        }
+        List<Peer> holders = layout.ring().peers().stream()
                 .filter(peer -> !peer.datacenter().equals(origin))
                 .toList();
         return readHints(holders, context).stream()

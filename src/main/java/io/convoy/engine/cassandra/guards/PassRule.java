@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a keyspace needs a pass, in either direction. It reads nothing.
@@ -25,8 +26,10 @@ import java.util.function.Supplier;
  * </ol>
  *
  * @param restoredAt a last pass from before a restore of Convoy's database proves nothing, because clients may have returned
+ * @param hasOriginClients whether clients still run there. A node that has looked idle may then have written just before it failed.
  */
-record PassRule(LossLog losses, PassLog passes, Duration budget, Optional<Instant> restoredAt) {
+record PassRule(
+        LossLog losses, PassLog passes, Duration budget, Optional<Instant> restoredAt, boolean hasOriginClients) {
 
     /** What the caller is about to allow. */
     enum Occasion {
@@ -74,10 +77,8 @@ record PassRule(LossLog losses, PassLog passes, Duration budget, Optional<Instan
 
     /** Lists the events that neither the keyspace's copy nor a pass has made up for. */
     List<LossEvent> listOpenEvents(Keyspace keyspace) {
-        return losses.listEventsAfter(
-                passes.findCoveredUpTo(keyspace.name(), Pass::coversKeyspace).orElse(Instant.MIN),
-                passes.flow(),
-                keyspace);
+        return listEventsAfter(
+                passes.findCoveredUpTo(keyspace.name(), Pass::coversKeyspace).orElse(Instant.MIN), keyspace);
     }
 
     /**
@@ -100,13 +101,17 @@ record PassRule(LossLog losses, PassLog passes, Duration budget, Optional<Instan
     }
 
     /** Once as many nodes are lost as there are replicas, a replacement may have had no neighbour to stream from. */
-private boolean isIncomplete(Keyspace keyspace, List<LossEvent> events) {
-String destination = passes.flow().destination();
-return events.stream().anyMatch(event -> event.cause() == LossEvent.Cause.INCOMPLETE_COPY)
- || events.stream().filter(event -> event.cause() == LossEvent.Cause.LOST_STORAGE && event.datacenter().equals(destination)).count() >= keyspace.replication().replicasIn(destination);
-}
+    private boolean isIncomplete(Keyspace keyspace, List<LossEvent> events) {
+        String destination = passes.flow().destination();
+        return events.stream().anyMatch(event -> event.cause() == LossEvent.Cause.INCOMPLETE_COPY)
+                || events.stream()
+                                .filter(event -> event.cause() == LossEvent.Cause.LOST_STORAGE
+                                        && event.datacenter().equals(destination))
+                                .count()
+                        >= keyspace.replication().replicasIn(destination);
+    }
 
-private Optional<Reason> decideBeforeCutover(String keyspace, List<LossEvent> events, Occasion occasion) {
+    private Optional<Reason> decideBeforeCutover(String keyspace, List<LossEvent> events, Occasion occasion) {
         if (events.isEmpty()) {
             return Optional.empty();
         }
@@ -135,11 +140,31 @@ private Optional<Reason> decideBeforeCutover(String keyspace, List<LossEvent> ev
                         .isEmpty()) {
             return Optional.of(Reason.CLIENTS_RETURNED);
         }
-        // A restart resets the counts that would show a returned client's writes, so an idle node is doubted too.
-boolean hasOriginFailed = losses.streamFailures().anyMatch(event -> event.datacenter().equals(passes.flow().origin()) && event.at().isAfter(start.get()));
-return (hasOriginFailed || !events.isEmpty()) && fitsBeside(pass -> pass.isLast() && pass.reason() == Reason.TIME_LEFT)
+
+        return (!events.isEmpty()
+                                || streamOriginFailuresAfter(start.get())
+                                        .findAny()
+                                        .isPresent())
+                        && fitsBeside(pass -> pass.isLast() && pass.reason() == Reason.TIME_LEFT)
                 ? Optional.of(Reason.TIME_LEFT)
                 : Optional.empty();
+    }
+
+    private List<LossEvent> listEventsAfter(Instant time, Keyspace keyspace) {
+        Instant copyStart = losses.findCopyStart(passes.flow(), keyspace.name());
+        return Stream.concat(
+                        losses.listEventsAfter(time, passes.flow(), keyspace).stream(),
+                        streamOriginFailuresAfter(time)
+                                .filter(event -> hasOriginClients && event.at().isAfter(copyStart)))
+                .distinct()
+                .toList();
+    }
+
+    /** A restart resets the counts that would show a node's latest writes, so these include the nodes that looked idle. */
+    private Stream<LossEvent> streamOriginFailuresAfter(Instant time) {
+        return losses.streamFailures()
+                .filter(event -> event.datacenter().equals(passes.flow().origin())
+                        && event.at().isAfter(time));
     }
 
     private boolean fitsBeside(Predicate<Pass> earlier) {
@@ -161,7 +186,7 @@ return (hasOriginFailed || !events.isEmpty()) && fitsBeside(pass -> pass.isLast(
                 && keyspace.tables().stream()
                         .noneMatch(table -> table.hasShortLivedHints() && tables.contains(table.name()));
         return !tables.isEmpty()
-                && (!losses.listEventsAfter(covered, passes.flow(), keyspace).isEmpty()
+                && (!listEventsAfter(covered, keyspace).isEmpty()
                         || (!doHintsSuffice
                                 && stoppedSince.filter(covered::isBefore).isPresent()));
     }

@@ -56,8 +56,8 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
      *
      * @param fraction the most that was ever done, so that a repeated batch does not lower it
      * @param runningAt the last poll, if it has left commands running
- * @param failure why commands keep failing. It stays while they are repeated, so that an operator can act on it.
- */
+     * @param failure why commands keep failing. It stays while they are repeated, so that an operator can act on it.
+     */
     record Cursor(
             Instant openedAt,
             Instant startedAt,
@@ -67,7 +67,8 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
             Optional<KeyspaceRepairProgress> commands,
             double fraction,
             Duration worked,
-            Optional<Instant> runningAt, Optional<String> failure) {
+            Optional<Instant> runningAt,
+            Optional<String> failure) {
 
         private Cursor after(PullJob.Result result, int batches, Instant now) {
             Duration elapsed = runningAt
@@ -83,12 +84,23 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
                     result.progress(),
                     Math.max(fraction, (batch + result.fraction()) / batches),
                     worked.plus(elapsed),
-                    Optional.of(now).filter(any -> result.isRunning()), result.failure().or(() -> failure.filter(any -> (batch + result.fraction()) / batches <= fraction)));
+                    Optional.of(now).filter(any -> result.isRunning()),
+                    result.failure()
+                            .or(() -> failure.filter(any -> (batch + result.fraction()) / batches <= fraction)));
         }
 
         private Cursor atBatch(int next, Instant start) {
             return new Cursor(
-                    openedAt, startedAt, start, sectors, next, Optional.empty(), fraction, worked, Optional.empty(), Optional.empty());
+                    openedAt,
+                    startedAt,
+                    start,
+                    sectors,
+                    next,
+                    Optional.empty(),
+                    fraction,
+                    worked,
+                    Optional.empty(),
+                    Optional.empty());
         }
     }
 
@@ -126,10 +138,13 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
             Work work = works.get(index);
             PullJob.Result result = results.get(index);
             downNodes.addAll(record(work, result));
-            failure = failure.or(() -> context.notes().find(keyOf(work)).flatMap(Cursor::failure).map(reason -> describeFailure(work, reason)));
+            failure = failure.or(() -> context.notes()
+                    .find(keyOf(work))
+                    .flatMap(Cursor::failure)
+                    .map(reason -> describeFailure(work, reason)));
         }
-        
-        if (failure.isPresent() ) {
+
+        if (failure.isPresent()) {
             return failure.get();
         }
         if (!downNodes.isEmpty()) {
@@ -160,7 +175,9 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
                             0,
                             Optional.empty(),
                             0,
-                            Duration.ZERO, Optional.empty(), Optional.empty());
+                            Duration.ZERO,
+                            Optional.empty(),
+                            Optional.empty());
                     context.notes().put(keyOf(work), cursor);
                     return cursor;
                 });

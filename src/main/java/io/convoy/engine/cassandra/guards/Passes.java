@@ -19,6 +19,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.CassandraStep.ProveNoClients;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,7 @@ final class Passes {
 
     private static final NoteKey<SizeCheck> SIZE_CHECK_KEY = new NoteKey<>("size-check", SizeCheck.class);
 
-private final GuardClusterAccess clusterAccess;
+    private final GuardClusterAccess clusterAccess;
     private final GuardClusterAccess.ReplicaLayout layout;
     private final Position position;
     private final StepContext context;
@@ -46,8 +47,8 @@ private final GuardClusterAccess clusterAccess;
     private final Map<WriteFlow, Duration> passTimes = new HashMap<>();
     private @Nullable HintLossSnapshot reading;
 
-/** The {@link LossLog}'s time when a keyspace's sizes were last read. */
-record SizeCheck(Instant at) {}
+    /** The {@link LossLog}'s time when a keyspace's sizes were last read. */
+    record SizeCheck(Instant at) {}
 
     Passes(
             GuardClusterAccess clusterAccess,
@@ -92,12 +93,14 @@ record SizeCheck(Instant at) {}
     }
 
     /** What such a pass has pulled so far may be gone. */
-private boolean isOutdated(Pass pass, WriteFlow flow) {
-return RestoredRecord.invalidates(pass.openedAt(), context.notes())
- || TableReset.listTimes(context.notes(), flow.destination()).entrySet().stream().anyMatch(table -> table.getKey().startsWith(pass.keyspace() + ".") && table.getValue().isAfter(pass.openedAt()));
-}
+    private boolean isOutdated(Pass pass, WriteFlow flow) {
+        return RestoredRecord.invalidates(pass.openedAt(), context.notes())
+                || TableReset.listTimes(context.notes(), flow.destination()).entrySet().stream()
+                        .anyMatch(table -> table.getKey().startsWith(pass.keyspace() + ".")
+                                && table.getValue().isAfter(pass.openedAt()));
+    }
 
-private Optional<Outcome> open(List<PassRequest> requests) {
+    private Optional<Outcome> open(List<PassRequest> requests) {
         Optional<Instant> stoppedSince = position.findCurrentStep()
                 .filter(step -> step instanceof VerifyDatacenter verify
                         && verify.standstill().orElse(false))
@@ -105,7 +108,7 @@ private Optional<Outcome> open(List<PassRequest> requests) {
         boolean isAnyDue = false;
         for (PassRequest request : requests) {
             checkNewcomers(request);
-List<Pass> due = listDue(request, stoppedSince);
+            List<Pass> due = listDue(request, stoppedSince);
             if (!due.isEmpty()) {
                 isAnyDue = true;
                 if (due.stream()
@@ -127,22 +130,35 @@ List<Pass> due = listDue(request, stoppedSince);
     }
 
     /** A node with {@code auto_bootstrap: false} joins empty, which no budget excuses. Only a new node makes the sizes worth reading. */
-private void checkNewcomers(PassRequest request) {
-PassRule rule = createRule(request.flow());
-String destination = request.flow().destination();
-NoteKey<SizeCheck> key = SIZE_CHECK_KEY.child(destination);
-List<String> doubted = listKeyspaces(request).stream()
- .filter(keyspace -> rule.listOpenEvents(keyspace).stream().anyMatch(event -> event.datacenter().equals(destination)
-   && (event.cause() == LossEvent.Cause.LOST_STORAGE || event.cause() == LossEvent.Cause.NEW_NODE)
-   && event.at().isAfter(context.notes().find(key.child(keyspace.name())).map(SizeCheck::at).orElse(Instant.MIN))))
- .map(Keyspace::name).toList();
-if (!doubted.isEmpty() && listSilentNodes().stream().noneMatch(peer -> peer.datacenter().equals(destination))) {
- clusterAccess.listUndersizedKeyspaces(context.cluster(), request.flow(), doubted).forEach(keyspace -> observe().record(context.notes(), LossEvent.Cause.INCOMPLETE_COPY, destination, keyspace));
- doubted.forEach(keyspace -> context.notes().put(key.child(keyspace), new SizeCheck(rule.losses().at())));
-}
-}
+    private void checkNewcomers(PassRequest request) {
+        PassRule rule = createRule(request.flow());
+        String destination = request.flow().destination();
+        NoteKey<SizeCheck> key = SIZE_CHECK_KEY.child(destination);
+        List<String> doubted = listKeyspaces(request).stream()
+                .filter(keyspace -> rule.listOpenEvents(keyspace).stream()
+                        .anyMatch(event -> event.datacenter().equals(destination)
+                                && (event.cause() == LossEvent.Cause.LOST_STORAGE
+                                        || event.cause() == LossEvent.Cause.NEW_NODE)
+                                && event.at()
+                                        .isAfter(context.notes()
+                                                .find(key.child(keyspace.name()))
+                                                .map(SizeCheck::at)
+                                                .orElse(Instant.MIN))))
+                .map(Keyspace::name)
+                .toList();
+        if (!doubted.isEmpty()
+                && listSilentNodes().stream()
+                        .noneMatch(peer -> peer.datacenter().equals(destination))) {
+            clusterAccess
+                    .listUndersizedKeyspaces(context.cluster(), request.flow(), doubted)
+                    .forEach(keyspace ->
+                            observe().record(context.notes(), LossEvent.Cause.INCOMPLETE_COPY, destination, keyspace));
+            doubted.forEach(keyspace -> context.notes()
+                    .put(key.child(keyspace), new SizeCheck(rule.losses().at())));
+        }
+    }
 
-/** Estimates the passes that would be due if the clients stopped now. */
+    /** Estimates the passes that would be due if the clients stopped now. */
     Duration estimateInDowntime(PassRequest request) {
         return estimate(listDue(request, Optional.of(context.now())));
     }
@@ -242,7 +258,10 @@ if (!doubted.isEmpty() && listSilentNodes().stream().noneMatch(peer -> peer.data
                 observe(),
                 PassLog.load(context.notes(), flow),
                 PlanQueries.findPassBudget(position.plan()).orElse(VerifyDatacenter.PASS_BUDGET),
-                RestoredRecord.findTime(context.notes()));
+                RestoredRecord.findTime(context.notes()),
+                position.direction() == Direction.FORWARD
+                        && position.startedSteps(ProveNoClients.class)
+                                .noneMatch(proof -> proof.datacenter().equals(flow.origin())));
     }
 
     /** Returns whether a rollback's clients can return without a pass, because the origin has counted none of their writes. */

@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.guards;
 
-import io.convoy.engine.cassandra.baseline.LossEvent;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.condition.RunCode;
@@ -89,10 +88,8 @@ final class PlannedPasses implements StepPreparation {
         }
         String origin = requests.get(0).flow().origin();
         // The previous step has seen all listed hints delivered.
-        if (step.standstill().orElse(false) && passes.observe().countOutstandingHints(origin::equals) > 0) {
-            passes.observe()
-                    .record(context.notes(), LossEvent.Cause.VANISHED_HINTS, origin, "")
-                    .settleHints(context.notes(), origin::equals);
+        if (step.standstill().orElse(false)) {
+            passes.observe().recordVanishedHints(context.notes(), origin);
         }
         return Optional.empty();
     }

@@ -40,14 +40,6 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
         return tables.stream().filter(Table::isView).map(Table::name).sorted().toList();
     }
 
-    /**
-     * Returns whether any table has a {@code gc_grace_seconds} of less than a day, so that its hints expire within that
-     * time.
-     */
-    public boolean hasShortLivedHints() {
-        return tables.stream().anyMatch(Table::hasShortLivedHints);
-    }
-
     /** Returns whether the name belongs to one of Cassandra's own keyspaces, replicated or not. */
     public static boolean isSystem(String name) {
         return name.equals("system") || name.startsWith("system_");

@@ -140,7 +140,8 @@ record RebuildPollResult(
         evidence.add("For each of the " + rangeCount + " ranges, whatever a quorum of " + step.source()
                 + " had before the copy, a quorum read in " + step.datacenter()
                 + " finds: Convoy chose the source replicas to ensure this");
-        evidence.add("This step does not prove that no new node missed a write during the rebuild. The passes that follow cover that");
+        evidence.add(
+                "This step does not prove that no new node missed a write during the rebuild. The passes that follow cover that");
         return evidence;
     }
 }

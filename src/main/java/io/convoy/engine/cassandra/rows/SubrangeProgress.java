@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The progress of the row comparison in one token subrange.
@@ -96,31 +94,15 @@ public record SubrangeProgress(
         return isUnreadable() || (allSuspectsClassified && (ended || isFull()));
     }
 
-    /**
-     * Returns the keys of the rows whose mismatch between the datacenters has lasted too long to be explained by a
-     * write in flight.
-     */
-    public List<String> differingKeys() {
-        return describeKeys(SuspectRow::isDifferent, row -> "");
-    }
-
-    /** Like {@link #differingKeys}, with the direction of each difference between the named datacenters. */
+    /** Describes the rows whose mismatch between the named datacenters has lasted too long for a write in flight. */
     public List<String> describeDifferences(String left, String right) {
-        return describeKeys(SuspectRow::isDifferent, row -> row.versions()
-                .map(versions -> ": " + versions.describe(left, right))
-                .orElse(""));
-    }
-
-    /** Returns the keys of the rows that change too often to determine whether they differ. */
-    public List<String> constantlyChangingKeys() {
-        return describeKeys(SuspectRow::isConstantlyChanging, row -> "");
-    }
-
-    private List<String> describeKeys(Predicate<SuspectRow> selection, Function<SuspectRow, String> detail) {
         return suspects.entrySet().stream()
-                .filter(row -> selection.test(row.getValue()))
-                .map(row ->
-                        "0x" + row.getKey() + " (" + row.getValue().columnName() + detail.apply(row.getValue()) + ")")
+                .filter(row -> row.getValue().isDifferent())
+                .map(row -> "0x" + row.getKey() + " (" + row.getValue().columnName()
+                        + row.getValue()
+                                .versions()
+                                .map(versions -> ": " + versions.describe(left, right))
+                                .orElse("") + ")")
                 .toList();
     }
 

@@ -178,6 +178,10 @@ public final class Pulls {
 
     /** Lists the keyspaces of which a node of the flow's destination holds far too little. */
     public List<String> listUndersizedKeyspaces(Cluster cluster, WriteFlow flow, List<String> keyspaces) {
-        return new ReplicaSizes(flow, RepairClusterSnapshot.read(connections.forCluster(cluster), commandCache), connections.executor()).listUndersizedKeyspaces(keyspaces);
+        return new ReplicaSizes(
+                        flow,
+                        RepairClusterSnapshot.read(connections.forCluster(cluster), commandCache),
+                        connections.executor())
+                .listUndersizedKeyspaces(keyspaces);
     }
 }

@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.verify;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.convoy.engine.cassandra.model.TokenRange;
 import java.util.List;
 
@@ -10,7 +9,6 @@ import java.util.List;
  * @param bytes the size of a single copy of the data
  * @param tables the number of tables, each of which has its own Merkle tree
  */
-@JsonIgnoreProperties("treeLimit")
 record RepairSize(long bytes, int tables) {
 
     /**

@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.verify;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.migration.execution.notes.ImmutableNote;
 import java.time.Duration;
@@ -13,7 +12,6 @@ import java.util.TreeMap;
 /**
  * The progress of the check of a copy. The memory of 0.4.0 has other properties, and counts as not started.
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record SampleMemory(Optional<State> sample) implements ImmutableNote {
 
     /**

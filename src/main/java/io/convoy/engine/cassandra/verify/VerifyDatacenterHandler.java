@@ -126,7 +126,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 snapshot.ring());
         record(
                 LossEvent.Cause.INCOMPLETE_COPY,
-                new ReplicaSizes(WriteFlow.of(step, context.direction()), snapshot, connections.executor()).listUndersizedKeyspaces(step.keyspaces()),
+                new ReplicaSizes(WriteFlow.of(step, context.direction()), snapshot, connections.executor())
+                        .listUndersizedKeyspaces(step.keyspaces()),
                 step,
                 context);
         if (step.purpose() == VerifyDatacenter.Purpose.AFTER_COPY

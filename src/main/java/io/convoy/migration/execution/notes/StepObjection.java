@@ -39,8 +39,6 @@ public record StepObjection(Kind kind, String name, String detail) {
         return new StepObjection(Kind.WAIVABLE, type + ":" + name, detail);
     }
 
-
-
     public boolean isLoss() {
         return kind == Kind.LOSS;
     }

@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps large {@link ImmutableNote}s by their JSON, because most polls read what an earlier one has read or written. */
+/** Keeps longer {@link ImmutableNote}s by their JSON, because most polls read what an earlier one has read or written. */
 final class ParsedNotes {
-    private static final int MIN_CHARACTERS = 8_000;
+    private static final int MIN_CHARACTERS = 500;
     private static final int MAX_TOTAL_CHARACTERS = 4_000_000;
 
     private record Entry(String json, Object note) {}

@@ -11,12 +11,12 @@ class RepairResultsTest {
     private static final List<String> STARTED = List.of("IN_PROGRESS");
 
     @Test
-    void theResultOfAPreviewIsKeptUntilTheCommandSucceeds() {
-        List<String> status = RepairResults.advanceStatus(STARTED, event(7, 6, "Previewed data was in sync"), 7);
-        assertThat(status).startsWith("IN_PROGRESS");
+    void aCommandRunsUntilItReportsItsSuccess() {
+        List<String> status = RepairResults.advanceStatus(STARTED, event(7, 1, "Repair session finished"), 7);
+        assertThat(status).containsExactly("IN_PROGRESS");
 
-        assertThat(RepairResults.advanceStatus(status, event(7, 4, "Repair preview completed successfully"), 7))
-                .containsExactly("COMPLETED", "Repair preview completed successfully", "Previewed data was in sync");
+        assertThat(RepairResults.advanceStatus(status, event(7, 4, "Repair completed successfully"), 7))
+                .containsExactly("COMPLETED", "Repair completed successfully");
     }
 
     @Test

@@ -118,7 +118,8 @@ class PassRuleTest {
                 new LossLog(Instant.EPOCH, at, Map.of(), writtenAt, Map.of(), events),
                 new PassLog(flow, passes),
                 CassandraStep.VerifyDatacenter.PASS_BUDGET,
-                restoredAt);
+                restoredAt,
+                false);
     }
 
     private static Pass parsePass(String word, Instant at) {

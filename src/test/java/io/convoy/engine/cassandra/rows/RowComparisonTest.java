@@ -33,9 +33,11 @@ class RowComparisonTest {
 
             history.runUntilSettled(Duration.ofMinutes(5));
 
-            assertThat(history.progress.differingKeys()).as("seed %s", seed).isEmpty();
+            assertThat(history.progress.describeDifferences("old", "new"))
+                    .as("seed %s", seed)
+                    .isEmpty();
             assertThat(history.progress.isEqual()
-                            || !history.progress.constantlyChangingKeys().isEmpty())
+                            || history.progress.suspects().values().stream().anyMatch(SuspectRow::isConstantlyChanging))
                     .as("seed %s: %s", seed, history.progress)
                     .isTrue();
         }
@@ -86,7 +88,7 @@ class RowComparisonTest {
 
             history.runUntilSettled(Duration.ofMinutes(5));
 
-            assertThat(history.progress.differingKeys())
+            assertThat(history.progress.describeDifferences("old", "new"))
                     .as("seed %s: %s", seed, history.progress)
                     .singleElement()
                     .asString()
@@ -175,7 +177,7 @@ class RowComparisonTest {
 
         history.runUntilSettled(Duration.ofMinutes(2));
 
-        assertThat(history.progress.differingKeys()).hasSizeBetween(50, 60);
+        assertThat(history.progress.describeDifferences("old", "new")).hasSizeBetween(50, 60);
         assertThat(history.progress.ended()).isFalse();
     }
 

@@ -59,7 +59,6 @@ public final class AddDatacenterStrategy implements Strategy {
     /** A pass over this much data on each node takes almost an hour. */
     private static final int MIN_LARGE_GIGABYTES = 100;
 
-
     private static final int ROWS = 150;
     private static final int WRITES_PER_SECOND = 50;
 
@@ -130,7 +129,7 @@ public final class AddDatacenterStrategy implements Strategy {
                         ROWS, options.is(REPAIRED, "yes"), options.is(TRANSACTIONS, "yes"), options.number(REPLICAS)),
                 seed,
                 platform.andThen(ring -> configure(ring, options)));
-        if (options.is(SPARE_TIME, "no") ) {
+        if (options.is(SPARE_TIME, "no")) {
             world.setPassBudget(Optional.of(Duration.ZERO));
         }
         if (options.is(PLANNED_BY, "0.4.0")) {
