@@ -933,7 +933,7 @@ steps:
         step: deliver-hints
         datacenter: dc_new
       why: "The new nodes first deliver their hints. If clients may have written there, the old replicas also run a pass before each keyspace loses its new replicas."
-    why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, a later pass brings it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 3 of 3 nodes at a time, each at 24MiB a second."
+    why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, a later pass brings it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 3 nodes, each at 24MiB a second."
     expected: PT10S
     limit: PT15M
   - id: 390-release-schema

@@ -13,10 +13,10 @@ import java.util.function.Supplier;
  * A bug that a test can switch on in the classes that {@link OnVirtualTime} loads: some methods return a constant at once.
  * Convoy often checks one thing twice, so a bug may need several methods.
  *
- * @param seed the seed that caught it most recently
+ * @param witness the seed, or the name of the regression, that caught it most recently
  * @param results what each {@code Class.method} returns, as one of {@link BugSwitch}'s words
  */
-public record PlantedBug(String name, String strategy, long seed, Map<String, String> results) {
+public record PlantedBug(String name, String strategy, String witness, Map<String, String> results) {
 
     private static final Path FILE = Path.of("src/test/resources/simulation/planted-bugs.txt");
 
@@ -41,7 +41,7 @@ public record PlantedBug(String name, String strategy, long seed, Map<String, St
         return new PlantedBug(
                 columns.get(2),
                 columns.get(0),
-                Long.parseLong(columns.get(1)),
+                columns.get(1),
                 Splitter.on(' ').withKeyValueSeparator('=').split(columns.get(3)));
     }
 

@@ -84,9 +84,12 @@ public record LossLog(
             before = before.withEvents(List.of(LossEvent.of(Cause.UNRECORDED, "", "", reading.at())));
         }
         LossLog after = before.withReading(reading, ring);
-        return after.withEvents(
-                        new ReadingComparison(before, after, OutageWatch.load(notes, reading.at())).listEvents())
-                .saveTo(notes);
+        LossLog log = after.withEvents(
+                new ReadingComparison(before, after, OutageWatch.load(notes, reading.at())).listEvents());
+        // Cassandra discards the hints for a node that has left, whose departure is an event already.
+        return after.nodes.keySet().containsAll(before.nodes.keySet())
+                ? log.saveTo(notes)
+                : log.settleHints(notes, datacenter -> true);
     }
 
     /** Adds an event that the counters do not show. */

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.baseline.FinishedCopies;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.LossEvent;
@@ -15,8 +16,10 @@ import io.convoy.engine.cassandra.rebuild.TableReset;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
+import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.ProveNoClients;
@@ -110,6 +113,10 @@ final class Passes {
             checkNewcomers(request);
             List<Pass> due = listDue(request, stoppedSince);
             if (!due.isEmpty()) {
+                Optional<Outcome> wait = awaitEndOfRestarts(due);
+                if (wait.isPresent()) {
+                    return wait;
+                }
                 isAnyDue = true;
                 if (due.stream()
                                 .filter(pass -> pass.tables().isEmpty())
@@ -127,6 +134,26 @@ final class Passes {
         return isAnyDue
                 ? Optional.of(Outcome.waiting("A pass begins", Duration.ZERO))
                 : objectToRevival(requests, false);
+    }
+
+    /** The next restart would outdate a repetition. Clients that are stopped or want to return do not wait for that. */
+    private Optional<Outcome> awaitEndOfRestarts(List<Pass> due) {
+        boolean canWait = position.direction() == Direction.FORWARD
+                && ClientDowntime.findAt(position.plan().steps(), position.step())
+                        .filter(downtime -> position.step() > downtime.stop())
+                        .isEmpty()
+                && due.stream()
+                        .allMatch(pass ->
+                                pass.reason() == Pass.Reason.TIME_LEFT || pass.reason() == Pass.Reason.TRANSACTIONS);
+        return canWait && RollingRestart.of(observe()).isInProgress(context.now())
+                ? Optional.of(new Outcome.Waiting(
+                        Progress.unmeasured(
+                                        "Nodes are restarting one after another. The next pass begins when none has restarted for "
+                                                + DurationText.format(RollingRestart.LONGEST_INTERVAL))
+                                .withAdvancedAt(context.now()),
+                        Duration.ofMinutes(1),
+                        true))
+                : Optional.empty();
     }
 
     /** A node with {@code auto_bootstrap: false} joins empty, which no budget excuses. Only a new node makes the sizes worth reading. */
@@ -179,9 +206,15 @@ final class Passes {
     private List<Pass> listDue(PassRequest request, Optional<Instant> stoppedSince) {
         PassRule rule = createRule(request.flow());
 
+        // A pass for transactions is worth only as much as it is recent, so their own gate and downtime run it.
+        boolean isLeftToGate = position.findCurrentStep()
+                .filter(step -> step instanceof VerifyDatacenter verify
+                        && !verify.standstill().orElse(false))
+                .isPresent();
         List<Pass> due = new ArrayList<>();
         for (Keyspace keyspace : listKeyspaces(request)) {
-            Set<String> transactionTables = SeenTransactions.listIn(context.notes(), keyspace);
+            Set<String> transactionTables =
+                    isLeftToGate ? Set.of() : SeenTransactions.listIn(context.notes(), keyspace);
             rule.decide(keyspace, request.occasion(), transactionTables, stoppedSince)
                     .ifPresent(reason -> {
                         Set<String> tables = reason == Pass.Reason.TRANSACTIONS ? transactionTables : Set.of();

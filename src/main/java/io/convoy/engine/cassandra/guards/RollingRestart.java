@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.engine.cassandra.baseline.LossEvent;
+import io.convoy.engine.cassandra.baseline.LossLog;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -12,6 +14,14 @@ import java.time.Instant;
 record RollingRestart(Instant latestAt, boolean followsAnother) {
 
     static final Duration LONGEST_INTERVAL = Duration.ofMinutes(15);
+
+    static RollingRestart of(LossLog log) {
+        RollingRestart restarts = new RollingRestart(Instant.EPOCH, false);
+        for (Instant at : log.streamFailures().map(LossEvent::at).sorted().toList()) {
+            restarts = restarts.withLatest(at);
+        }
+        return restarts;
+    }
 
     RollingRestart withLatest(Instant restartAt) {
         return restartAt.isAfter(latestAt) ? new RollingRestart(restartAt, restartAt.isBefore(endsAt())) : this;

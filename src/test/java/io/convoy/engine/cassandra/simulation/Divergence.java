@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 
 /**
  * How much of the data beyond the sample rows differs between replicas. It decides what repairs stream, and no invariant.
- * Evenly spaced tokens each stand for an equal slice of the ring.
+ * One token in each equal slice of the ring stands for that slice.
  */
 final class Divergence {
 
@@ -96,11 +96,17 @@ final class Divergence {
     private static IntStream listSlices(List<Span> spans) {
         IntStream.Builder slices = IntStream.builder();
         for (Span span : spans) {
-            long last = (span.right() >> (Long.SIZE - SLICE_BITS)) + (span.left() < span.right() ? 0 : SLICES);
-            for (long slice = (span.left() >> (Long.SIZE - SLICE_BITS)) + 1; slice <= last; slice++) {
+            long last = findLastSlice(span.right()) + (span.left() < span.right() ? 0 : SLICES);
+            for (long slice = findLastSlice(span.left()) + 1; slice <= last; slice++) {
                 slices.add(Math.floorMod(slice, SLICES));
             }
         }
         return slices.build();
+    }
+
+    /** Returns the last slice whose token is not above this one. The tokens are scattered, or one batch of a pass would have them all. */
+    private static long findLastSlice(long token) {
+        long slice = token >> (Long.SIZE - SLICE_BITS);
+        return Long.compareUnsigned(token << SLICE_BITS, slice * 0x9E3779B97F4A7C15L) >= 0 ? slice : slice - 1;
     }
 }
