@@ -138,7 +138,7 @@ public enum CassandraCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.DATA,
             "Check the differing rows",
-            "Keep both datacenters running, and move no clients. Find out why only the new one has these rows, and do not repair their tables."),
+            "Keep both datacenters running, and move no clients. Find out why only the new one has these rows, and do not repair across the datacenters."),
 
     RETURN_DELAYED(
             Effect.WARN,

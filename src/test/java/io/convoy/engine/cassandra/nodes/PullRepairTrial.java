@@ -84,7 +84,7 @@ class PullRepairTrial {
     private static final String STORAGE = "db:type=StorageService";
     private static final String RECEIVED = "type=Streaming,name=TotalIncomingBytes";
     private static final String VIEW_WRITES = "type=Table,keyspace=shop,scope=by_owner,name=WriteLatency";
-    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The parts of Cassandra's MBeans that the trial uses. */
     public interface Bean {

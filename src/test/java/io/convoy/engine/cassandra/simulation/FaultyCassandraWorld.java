@@ -1,8 +1,10 @@
 package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.notes.CancelledDowntime;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
@@ -48,7 +50,10 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     private static final Duration WRITE_INTERVAL = Duration.ofMinutes(3);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(20);
 
-    private Optional<PlannedStep> lastForwardStep = Optional.empty();
+    /** The person who returns the clients of a cancelled downtime also reads its cause. */
+private Runnable beforeAnswer = () -> {};
+
+private Optional<PlannedStep> lastForwardStep = Optional.empty();
     private Optional<DowntimeInvariant> downtime = Optional.empty();
 
     FaultyCassandraWorld(
@@ -62,7 +67,15 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     }
 
     @Override
-    public void begin(SimulatedConvoy convoy) {
+    public void act(Position position) {
+beforeAnswer.run();
+super.act(position);
+}
+
+@Override
+public void begin(SimulatedConvoy convoy) {
+beforeAnswer = () -> CancelledDowntime.findReturning(convoy.get(NoteStore.class).open(convoy.id()), convoy.position().plan().steps().get(convoy.position().step()).id())
+ .ifPresent(cancelled -> followRemedy(cancelled.reason(), convoy));
         job.begin(convoy::isUp);
         downtime = Optional.of(new DowntimeInvariant(simulated, convoy));
         dataInvariants.mayTruncatedRowsBeBack =
