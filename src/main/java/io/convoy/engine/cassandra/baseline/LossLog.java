@@ -87,11 +87,15 @@ public record LossLog(
         LossLog log = after.withEvents(
                 new ReadingComparison(before, after, OutageWatch.load(notes, reading.at())).listEvents());
         if (after.nodes.keySet().containsAll(before.nodes.keySet())) {
-return log.saveTo(notes);
-}
-// Cassandra discards the hints for a node that has left. They look like any lost hints, and one pass covers both events.
-return log.withEvents(after.nodes.values().stream().filter(node -> node.countOutstandingHints() > 0)
- .map(node -> LossEvent.of(Cause.VANISHED_HINTS, node.datacenter(), "", after.at)).toList()).settleHints(notes, datacenter -> true);
+            return log.saveTo(notes);
+        }
+        // Cassandra discards the hints for a node that has left. They look like any lost hints, and one pass covers
+        // both events.
+        return log.withEvents(after.nodes.values().stream()
+                        .filter(node -> node.countOutstandingHints() > 0)
+                        .map(node -> LossEvent.of(Cause.VANISHED_HINTS, node.datacenter(), "", after.at))
+                        .toList())
+                .settleHints(notes, datacenter -> true);
     }
 
     /** Adds an event that the counters do not show. */

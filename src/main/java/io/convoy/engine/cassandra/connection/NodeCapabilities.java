@@ -24,7 +24,7 @@ public interface NodeCapabilities {
     /** Returns the node's running streams and, with {@link NodeFeature#STREAM_HISTORY}, those that ended recently. */
     List<StreamPlan> readStreams();
 
-    /** Returns the running streams without reading the history, which a comparison's previews fill with megabytes. */
+    /** Returns the running streams without reading the history, which the pulls of a pass fill with megabytes. */
     List<StreamPlan> readRunningStreams();
 
     /** Returns the ranges that the node has recorded as received, by keyspace. A rebuild skips these ranges. */

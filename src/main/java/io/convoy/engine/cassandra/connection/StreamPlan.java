@@ -105,8 +105,8 @@ public record StreamPlan(
     }
 
     /**
-     * Returns whether this is a repair that has transferred nothing. Cassandra lists the preview repairs of a
-     * comparison in this way.
+     * Returns whether this is a repair that has transferred nothing. Cassandra lists other tools' preview
+     * repairs in this way.
      */
     public boolean mayBePreview() {
         return operation.equalsIgnoreCase("Repair") && bytes.received() + bytes.sent() == 0;

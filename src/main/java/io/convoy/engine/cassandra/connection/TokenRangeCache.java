@@ -120,7 +120,7 @@ public final class TokenRangeCache {
     private static List<OwnedRange> readRanges(String keyspace, StorageService node, List<OwnedRange> known) {
         List<OwnedRange> ranges = node.readRanges(keyspace, known);
         if (ranges.isEmpty()) {
-            // A repair or comparison of no ranges would succeed at once.
+            // A repair of no ranges would succeed at once.
             throw new UnreachableException(node.address() + " lists no token range of " + keyspace);
         }
         return ranges;

@@ -6,7 +6,6 @@ import io.convoy.engine.cassandra.baseline.Pass;
 import io.convoy.engine.cassandra.baseline.PassLog;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
-import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.CancelledDowntime;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.ClientDowntime;
@@ -135,11 +134,18 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
         return describeDownNodes(ring, passes)
                 .or(() -> describeHints(ring, request))
                 .or(() -> passes.estimateDue(request).map(time -> "a pass has not ended"))
-                .or(() -> StepObjections.listIn(outcome).stream().filter(any -> position.findClientGate().isEmpty()).findFirst()
- .map(objection -> "its step objects to " + objection.name() + " (" + objection.detail() + ")"))
-.or(() -> position.findClientGate()
-                        .filter(gate -> outcome instanceof Outcome.NeedsOperator)
-                        .map(gate -> "the gate that starts the clients is blocked"));
+                .or(() -> outcome instanceof Outcome.NeedsOperator blocked
+                        ? Optional.of(describeBlock(blocked))
+                        : Optional.empty());
+    }
+
+    private String describeBlock(Outcome.NeedsOperator blocked) {
+        return position.findClientGate().isPresent()
+                ? "the gate that starts the clients is blocked"
+                : "its step waits for a person ("
+                        + blocked.request().instructions().stream()
+                                .findFirst()
+                                .orElse(blocked.progress().detail()) + ")";
     }
 
     private Optional<String> describeDownNodes(Ring ring, Passes passes) {

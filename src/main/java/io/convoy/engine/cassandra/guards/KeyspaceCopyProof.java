@@ -80,7 +80,7 @@ final class KeyspaceCopyProof implements ClientGateProof {
             if (isExempt(keyspace, replication, cutover, context)) {
                 return;
             }
-            Optional<String> problem = findProblem( replication, unfilled.contains(keyspace), cutover);
+            Optional<String> problem = findProblem(replication, unfilled.contains(keyspace), cutover);
             boolean isLate = !cutover.comparison().keyspaces().contains(keyspace) && !compared.contains(keyspace);
             if (problem.isPresent()) {
                 unfilled.add(keyspace);
@@ -136,7 +136,7 @@ final class KeyspaceCopyProof implements ClientGateProof {
     }
 
     /** Says what is wrong with a keyspace's replication and how to correct it. */
-    private static Optional<String> findProblem( Replication replication, boolean isUnfilled, ClientCutover cutover) {
+    private static Optional<String> findProblem(Replication replication, boolean isUnfilled, ClientCutover cutover) {
         String origin = cutover.origin();
         String destination = cutover.destination();
         if (!replication.isPerDatacenter()) {

@@ -13,7 +13,7 @@ import java.util.Set;
  * The status that one node reports about itself at one moment.
  *
  * @param mode Cassandra's OperationMode; empty if JMX does not answer
- * @param streams the running streams, both incoming and outgoing, without those of comparisons
+ * @param streams the running streams, both incoming and outgoing, without those of preview repairs
  * @param streamsFailure the reason why the streams could not be read
  * @param nodesInTransition the addresses of the nodes that this node sees joining, leaving or moving
  * @param liveNodes the addresses of the nodes that this node sees up

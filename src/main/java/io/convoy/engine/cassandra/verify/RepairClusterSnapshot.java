@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The state of a cluster as one poll of a repair or comparison step reads it: the ring, the live nodes and the
+ * The state of a cluster as one poll of a repair, a pass or a sample reads it: the ring, the live nodes and the
  * keyspaces. It also splits a keyspace's repair into commands, each of which repairs some ranges through one
  * coordinator.
  *
@@ -89,7 +89,7 @@ record RepairClusterSnapshot(
     }
 
     /**
-     * Splits the repair or comparison of a keyspace between these datacenters into repair commands, and returns an
+     * Splits the repair of a keyspace between these datacenters into repair commands, and returns an
      * object that tracks their progress.
      *
      * @param coordinators the nodes that may coordinate the commands, from one or all of the datacenters
@@ -143,7 +143,7 @@ record RepairClusterSnapshot(
 
     /**
      * Returns the replicas that one node reports for the ranges but that are not ring members, which shows that the
-     * node's view is outdated. If they were ignored, a comparison would omit the nodes that have replaced them.
+     * node's view is outdated. If they were ignored, a repair would omit the nodes that have replaced them.
      */
     static Set<String> findUnknownReplicas(Set<String> replicas, Collection<String> ringAddresses) {
         Set<String> unknown = new HashSet<>(replicas);

@@ -16,13 +16,12 @@ import java.util.function.Supplier;
  */
 final class RepairCommandCache {
 
-    /** A Paxos repair needs the few commands of every keyspace at each poll, and a comparison the many of a few. */
+    /** A Paxos repair needs the few commands of every keyspace at each poll, and a pass the many of a few. */
     private static final int MAX_ENTRIES = 128;
 
     private static final int MIN_ENTRIES = 12;
     private static final int MAX_COMMANDS = 50_000;
 
-    /** Before a withdrawal, the repair and the comparison of each keyspace take turns. */
     private static final int MAX_ASSIGNMENTS = 2;
 
     private final Map<Key, List<RepairCommand>> commandsByKey = new LinkedHashMap<>(MAX_ENTRIES, 0.75f, true);

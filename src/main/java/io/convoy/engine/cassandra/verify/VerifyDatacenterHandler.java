@@ -150,9 +150,11 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     }
 
     private static Optional<Outcome> objectToSurplus(RowSample sample, VerifyDatacenter step, StepContext context) {
-        String remedy = "If it was truncated or created again during its copy, save the rows that you need, then truncate or drop the table."
- + " Otherwise single old replicas have these rows: run 'nodetool repair --full -local' for it on the nodes of " + step.source() + " only."
- + " If it is waived, it keeps those rows and gets no pass.";
+        String remedy =
+                "If it was truncated or created again during its copy, save the rows that you need, then truncate or drop the table."
+                        + " Otherwise single old replicas have these rows: run 'nodetool repair --full -local' for it on the nodes of "
+                        + step.source() + " only."
+                        + " If it is waived, it keeps those rows and gets no pass.";
         return StepObjections.raise(
                 CassandraCode.ROWS_DIFFER,
                 context,

@@ -314,9 +314,9 @@ final class CassandraStepDescriptions {
             new StepDescription<>(
                     VerifyDatacenter.class,
                     s -> s.purpose() == VerifyDatacenter.Purpose.REPEAT
-                            ? "No pass over " + codes(s.keyspaces()) + " is due between " + code(s.source()) + " and "
-                                    + code(s.datacenter()) + "."
-                            : "The sizes and a sample of the rows of " + codes(s.keyspaces()) + " in "
+                            ? "Writes to " + codes(s.keyspaces()) + " that may have been missed between "
+                                    + code(s.source()) + " and " + code(s.datacenter()) + " are checked."
+                            : "Rows of " + codes(s.keyspaces()) + " in "
                                     + code(s.datacenter()) + " are compared with " + code(s.source())
                                     + s.percent()
                                             .map(CassandraStepDescriptions::describeSamples)

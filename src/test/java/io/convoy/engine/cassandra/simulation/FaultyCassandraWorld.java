@@ -51,9 +51,9 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(20);
 
     /** The person who returns the clients of a cancelled downtime also reads its cause. */
-private Runnable beforeAnswer = () -> {};
+    private Runnable beforeAnswer = () -> {};
 
-private Optional<PlannedStep> lastForwardStep = Optional.empty();
+    private Optional<PlannedStep> lastForwardStep = Optional.empty();
     private Optional<DowntimeInvariant> downtime = Optional.empty();
 
     FaultyCassandraWorld(
@@ -68,14 +68,20 @@ private Optional<PlannedStep> lastForwardStep = Optional.empty();
 
     @Override
     public void act(Position position) {
-beforeAnswer.run();
-super.act(position);
-}
+        beforeAnswer.run();
+        super.act(position);
+    }
 
-@Override
-public void begin(SimulatedConvoy convoy) {
-beforeAnswer = () -> CancelledDowntime.findReturning(convoy.get(NoteStore.class).open(convoy.id()), convoy.position().plan().steps().get(convoy.position().step()).id())
- .ifPresent(cancelled -> followRemedy(cancelled.reason(), convoy));
+    @Override
+    public void begin(SimulatedConvoy convoy) {
+        beforeAnswer = () -> CancelledDowntime.findReturning(
+                        convoy.get(NoteStore.class).open(convoy.id()),
+                        convoy.position()
+                                .plan()
+                                .steps()
+                                .get(convoy.position().step())
+                                .id())
+                .ifPresent(cancelled -> followRemedy(cancelled.reason(), convoy));
         job.begin(convoy::isUp);
         downtime = Optional.of(new DowntimeInvariant(simulated, convoy));
         dataInvariants.mayTruncatedRowsBeBack =
