@@ -65,7 +65,7 @@ class SandboxPlansTest {
 
         assertThat(plan(cluster).isBlocked()).isTrue();
         assertThat(plan(cluster)).isEqualTo(healthy);
-        assertThat(PlanMarkdown.render(healthy)).contains("client reports", "By hand");
+        assertThat(PlanMarkdown.render(healthy)).contains("client reports", "By hand", "with all data on the disks");
     }
 
     private ChangePlan plan(Cluster cluster) {

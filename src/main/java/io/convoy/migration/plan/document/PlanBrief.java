@@ -5,8 +5,8 @@ import io.convoy.common.base.Plurals;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
-import io.convoy.migration.plan.model.Overview;
 import io.convoy.migration.plan.model.PlanPhases;
+import io.convoy.migration.plan.model.PlannedEffect;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class PlanBrief {
 
     /** What clients notice of a step, by its tag. {@link StepDescription} has the full texts. */
-    private static final Map<String, String> EFFECTS = Map.of(
+    private static final Map<String, String> CLIENT_IMPACTS = Map.of(
             "freeze-schema",
             "Jobs that drop or truncate tables must wait while the data is copied.",
             "rebuild-datacenter",
@@ -59,33 +59,43 @@ public final class PlanBrief {
 
     public static List<Answer> of(PlanDocument document) {
         PlanBrief brief = new PlanBrief(document.plan());
-        return List.of(
-                new Answer("What changes", brief.describeChange()),
-                new Answer("Clients notice", brief.describeEffects()),
-                new Answer("Clients must", brief.describeTasks()),
-                new Answer("Risks", brief.describeRisks(document.residualRisks().size())),
-                new Answer("Duration", List.of(brief.describeDuration())),
-                new Answer("Last moment to go back", List.of(brief.describeLastRollback())));
+        return brief.listAnswers(brief.describeRisks(document.residualRisks().size()));
     }
 
-    private List<String> describeChange() {
-        return orElse(
-                plan.overview().stream()
-                        .flatMap(overview -> Stream.concat(
-                                describeSites("New: ", overview.after(), overview.before()),
-                                describeSites("Retired: ", overview.before(), overview.after()))),
-                "No datacenter is added or removed.");
+    /** Returns the answers for a group's reference plan. The group lists the risks itself. */
+    public static List<Answer> withoutRisks(ChangePlan plan) {
+        return new PlanBrief(plan).listAnswers(List.of());
     }
 
-    private static Stream<String> describeSites(
-            String prefix, List<Overview.Site> sites, List<Overview.Site> excluded) {
-        return sites.stream()
-                .filter(site -> !excluded.contains(site))
-                .map(site -> prefix + site.name() + ", " + site.machines() + " in " + site.place() + ".");
+    private List<Answer> listAnswers(List<String> risks) {
+        PlanEffects effects = new PlanEffects(plan);
+        return Stream.of(
+                        new Answer("Creates", complete(effects.describe(PlannedEffect.Action.CREATE))),
+                        new Answer("Changes", complete(effects.describe(PlannedEffect.Action.CHANGE))),
+                        new Answer("Destroys", complete(effects.describe(PlannedEffect.Action.DESTROY))),
+                        new Answer("Keeps", effects.describe(PlannedEffect.Action.KEEP)),
+                        new Answer("Clients notice", describeClientImpacts()),
+                        new Answer("Clients must", describeTasks()),
+                        new Answer("Risks", risks),
+                        new Answer("Duration", List.of(describeDuration())),
+                        new Answer("Last moment to go back", List.of(describeLastRollback())))
+                .filter(answer -> !answer.lines().isEmpty())
+                .toList();
     }
 
-    private List<String> describeEffects() {
-        return Stream.concat(describeDowntimes().stream(), plan.steps().stream().flatMap(step -> lookUp(EFFECTS, step)))
+    private List<String> complete(List<String> effects) {
+        return isSketch()
+                ? Stream.concat(
+                                effects.stream(),
+                                Stream.of("The full list is known only when the cluster has been read."))
+                        .toList()
+                : orElse(effects.stream(), "Nothing.");
+    }
+
+    private List<String> describeClientImpacts() {
+        return Stream.concat(
+                        describeDowntimes().stream(),
+                        plan.steps().stream().flatMap(step -> lookUp(CLIENT_IMPACTS, step)))
                 .distinct()
                 .toList();
     }
@@ -121,11 +131,20 @@ public final class PlanBrief {
         if (isSketch()) {
             lines.add("The cluster itself has not been checked.");
         }
-        if (residualRisks > 0) {
-            lines.add("The plan does not protect against " + Plurals.format(residualRisks, "general risk")
-                    + ", listed below.");
+        if (lines.isEmpty()) {
+            lines.add(
+                    plan.isBlocked()
+                            ? "See the blockers."
+                            : "Convoy has found none in this cluster's data and clients.");
         }
-        return orElse(lines.stream(), "None is known.");
+        List<String> general = PlanRisks.listGeneralWarnings(plan);
+        if (!general.isEmpty()) {
+            lines.add("See below for general warnings: " + String.join(", ", general) + ".");
+        }
+        if (residualRisks > 0) {
+            lines.add("See below for " + Plurals.format(residualRisks, "general risk") + " of this strategy.");
+        }
+        return lines;
     }
 
     private String describeDuration() {

@@ -99,7 +99,7 @@ public final class PlanMarkdown {
     }
 
     private void writeOverview() {
-        plan.overview().ifPresent(overview -> {
+        plan.findShownOverview().ifPresent(overview -> {
             writeParagraph("## Before and after");
             OverviewMarkdown.render(overview).forEach(this::writeParagraph);
             writeParagraph("Who uses the cluster now: `convoy review " + plan.cluster() + "` shows it.");

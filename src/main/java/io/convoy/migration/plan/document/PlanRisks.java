@@ -6,11 +6,10 @@ import io.convoy.migration.plan.model.Finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/** Ranks a plan's risks by their harm. Stored findings have no code, so they are recognised by their subjects. */
-final class PlanRisks {
+/** Ranks the risks to a cluster's own data and clients by their harm. Stored findings have no code, so they are recognised by their subjects. */
+public final class PlanRisks {
     private static final int MAX_LINES = 12;
 
     /** The note that is a risk although the reviewer can do nothing about it. */
@@ -85,28 +84,41 @@ final class PlanRisks {
         }
     }
 
-    /** The general risks to data, by the tag of their step. {@link StepDescription} has the full texts, and the other general risks. */
-    private static final Map<String, String> STEP_RISKS = Map.of(
-            "freeze-schema", "Superusers can drop or truncate tables despite the freeze.",
-            "verify-datacenter", "Rows that were never on a quorum of the old nodes can be lost.",
-            "drain-topics", "Consumers that commit no offsets can miss records.",
-            "await-quiet", "A producer that is idle during the checks can later write to the old cluster.",
-            "move-applications", "Undeclared writers and consumers that commit no offsets can be missed.");
+    /** The beginnings of the warnings that every shared Kafka cluster gets. Warnings about observed clients have the same subjects. */
+    private static final List<String> GENERAL_MESSAGES =
+            List.of("Every partition changes its leader", "Clients use the brokers of");
+
+    /** These keyspaces hold only Cassandra's traces and the status of its own operations. */
+    private static final Set<String> GENERAL_SUBJECTS = Set.of("keyspace system_traces", "keyspace system_distributed");
 
     private record Risk(Harm harm, int rank, String subject, String text) {}
 
     private PlanRisks() {}
 
+    /** Returns whether a reviewer accepts the finding by approving the plan. */
+    public static boolean isRisk(Finding finding) {
+        return finding.severity() == Finding.Severity.WARNING
+                || finding.subject().equals(DELETED_ROWS);
+    }
+
+    /** Returns the subjects of the warnings that say nothing about this cluster's own data and clients. */
+    static List<String> listGeneralWarnings(ChangePlan plan) {
+        return plan.findingsOf(Finding.Severity.WARNING).stream()
+                .filter(PlanRisks::isGeneral)
+                .map(Finding::subject)
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isGeneral(Finding finding) {
+        return GENERAL_SUBJECTS.contains(finding.subject())
+                || GENERAL_MESSAGES.stream().anyMatch(finding.message()::startsWith);
+    }
+
     static List<String> describe(ChangePlan plan) {
-        List<Risk> risks = Stream.concat(
-                        plan.findings().stream()
-                                .filter(finding -> finding.severity() == Finding.Severity.WARNING
-                                        || finding.subject().equals(DELETED_ROWS))
-                                .map(PlanRisks::toRisk),
-                        plan.steps().stream()
-                                .flatMap(step -> Stream.ofNullable(
-                                        STEP_RISKS.get(step.apply().shownTag())))
-                                .map(text -> new Risk(Harm.DATA, Integer.MAX_VALUE, "general", text)))
+        List<Risk> risks = plan.findings().stream()
+                .filter(finding -> isRisk(finding) && !isGeneral(finding))
+                .map(PlanRisks::toRisk)
                 .distinct()
                 .sorted(Comparator.comparing(Risk::harm).thenComparingInt(Risk::rank))
                 .toList();

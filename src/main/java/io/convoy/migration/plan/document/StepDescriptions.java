@@ -1,6 +1,7 @@
 package io.convoy.migration.plan.document;
 
 import io.convoy.migration.plan.model.GeneralStep.Pretend;
+import io.convoy.migration.plan.model.PlannedEffect;
 import io.convoy.migration.plan.model.Step;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +28,15 @@ public final class StepDescriptions {
     private StepDescriptions() {}
 
     /** Returns a step's texts, for a simulated step that shows them as its own. */
-    public static Pretend.Original describe(Step step) {
+    public static Pretend.Original describe(Step step, List<PlannedEffect> effects) {
         StepDescription<?> description = findDescription(step);
         return new Pretend.Original(
                 step.tag(),
                 description.formatResult(step),
                 description.formatManualCommand(step),
                 description.clientImpact().text(),
-                description.residualRisk().text());
+                description.residualRisk().text(),
+                Optional.of(effects).filter(list -> !list.isEmpty()));
     }
 
     public static String describeResult(Step step) {

@@ -83,6 +83,11 @@ public record ChangePlan(
         return new ChangePlan(fleet, cluster, strategy, summary, findings, facts, combined, overview);
     }
 
+    /** Returns the overview for readers. The stored one, which is part of the digest, omits a source that keeps running. */
+    public Optional<Overview> findShownOverview() {
+        return outline().has(StepTrait.Flag.KEEPS_SOURCE) ? overview.map(Overview::withKeptSources) : overview;
+    }
+
     public PlanOutline outline() {
         return PlanOutline.of(steps);
     }

@@ -252,7 +252,13 @@ public sealed interface GeneralStep extends Step {
                 "await-writes");
 
         /** A real step's tag and descriptions. It is only text, so that no handler, guard or lease can act on it. */
-        public record Original(String kind, String result, String command, String clientImpact, String residualRisk) {}
+        public record Original(
+                String kind,
+                String result,
+                String command,
+                String clientImpact,
+                String residualRisk,
+                Optional<List<PlannedEffect>> effects) {}
 
         public Pretend(String work, Duration lasting) {
             this(work, lasting, Optional.empty());

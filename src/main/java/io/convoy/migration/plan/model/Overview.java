@@ -99,6 +99,13 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
         return new Overview(before, Stream.concat(remainingSites, newSites).toList(), computeShares(data));
     }
 
+    Overview withKeptSources() {
+        return new Overview(
+                before,
+                Stream.concat(before.stream(), after.stream()).distinct().toList(),
+                data);
+    }
+
     private static List<Share> computeShares(Map<String, ByteSize> data) {
         long totalBytes = data.values().stream().mapToLong(ByteSize::bytes).sum();
         Map<String, ByteSize> parts = new TreeMap<>();

@@ -5,10 +5,12 @@ import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.migration.plan.document.StepDescriptions;
+import io.convoy.migration.plan.document.StepEffects;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.GeneralStep.Pretend;
+import io.convoy.migration.plan.model.PlannedEffect;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepTrait.Flag;
@@ -99,14 +101,14 @@ public class SandboxPlans {
         Undo undo = step.undo()
                 .step()
                 .map(real -> Undo.by(
-                        simulate(real, "Undo: " + step.title(), step.expected()),
+                        simulate(real, "Undo: " + step.title(), step.expected(), List.of()),
                         step.undo().why()))
                 .orElse(step.undo());
         return new PlannedStep(
                 step.id(),
                 step.phase(),
                 step.title(),
-                simulate(step.apply(), step.title(), step.expected()),
+                simulate(step.apply(), step.title(), step.expected(), StepEffects.of(step)),
                 undo,
                 step.why(),
                 step.expected(),
@@ -114,12 +116,12 @@ public class SandboxPlans {
     }
 
     /** Questions and the schema freeze stay as they are, because their handlers work on simulated nodes. */
-    private static Step simulate(Step step, String work, Duration lasting) {
+    private static Step simulate(Step step, String work, Duration lasting, List<PlannedEffect> effects) {
         return step instanceof GeneralStep.Gate
                         || step instanceof GeneralStep.PointOfNoReturn
                         || step.traits().has(Flag.FREEZES_SCHEMA)
                         || step.traits().has(Flag.RELEASES_SCHEMA)
                 ? step
-                : new Pretend(work, lasting, Optional.of(StepDescriptions.describe(step)));
+                : new Pretend(work, lasting, Optional.of(StepDescriptions.describe(step, effects)));
     }
 }

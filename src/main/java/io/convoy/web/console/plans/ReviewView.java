@@ -129,7 +129,7 @@ final class ReviewView {
 
     /** Returns the cluster's datacenters before, during and after the migration. */
     public List<TopologyStage> stages() {
-        return plan().overview().map(TopologyStage::of).orElse(List.of());
+        return plan().findShownOverview().map(TopologyStage::of).orElse(List.of());
     }
 
     /** Returns the keyspaces or topics, largest first. */

@@ -36,6 +36,17 @@ class PlanRisksTest {
 
         assertThat(PlanRisks.describe(plan))
                 .extracting(line -> line.substring(0, line.indexOf(':')))
-                .containsExactly("Data (deleted rows)", "Data (general)", "Data (general)", "Outage (quiet time)");
+                .containsExactly("Data (deleted rows)", "Outage (quiet time)");
+    }
+
+    @Test
+    void onlyWhatWasFoundInTheClustersOwnDataAndClientsIsARisk() throws IOException {
+        ChangePlan kafka = SamplePlans.read("demo/clicks")
+                .withFindings(List.of(new Finding(Finding.Severity.WARNING, "acks", "Seen in orders.", "")));
+
+        assertThat(PlanRisks.describe(kafka)).containsExactly("Data (acks): Seen in orders.");
+        assertThat(PlanRisks.listGeneralWarnings(kafka)).contains("acks", "network");
+        assertThat(PlanRisks.describe(SamplePlans.read("k8ssandra/orders")))
+                .noneMatch(line -> line.contains("system_"));
     }
 }

@@ -2,10 +2,15 @@ package io.convoy.migration.plan.model;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.document.SampleValues;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Creates plans for tests in which the plan's content does not matter. */
 public final class SamplePlans {
@@ -44,5 +49,14 @@ public final class SamplePlans {
         Finding finding = new Finding(Finding.Severity.WARNING, "node 127.0.1.1", "It is | down", "Start it");
         Fact fact = new Fact("versions", "5.0", Fact.Weight.REVIEW);
         return of(List.of(finding), List.of(fact), steps);
+    }
+
+    /** Reads a sample of {@code changeplans}, such as {@code demo/orders}. */
+    public static ChangePlan read(String name) throws IOException {
+        return read(name, UnaryOperator.identity());
+    }
+
+    public static ChangePlan read(String name, UnaryOperator<String> editYaml) throws IOException {
+        return PlanSerializer.fromYaml(editYaml.apply(Files.readString(Path.of("changeplans", name + ".yaml"))));
     }
 }

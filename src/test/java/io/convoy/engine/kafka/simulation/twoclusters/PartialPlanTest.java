@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.common.base.Refusal;
 import io.convoy.engine.kafka.existing.LedgerInventory;
+import io.convoy.migration.plan.document.PlanBrief;
+import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.Overview;
 import io.convoy.simulation.OnVirtualTime;
 import io.convoy.simulation.search.Chosen;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,5 +121,19 @@ class PartialPlanTest {
                         .isInstanceOfSatisfying(Refusal.class, refusal -> assertThat(
                                         refusal.problems().toString())
                                 .contains(problem)));
+    }
+
+    @Test
+    void thePlanDestroysNothingOfASourceThatStaysAndCreatesNoExistingBroker() {
+        ChangePlan plan = createWorld(Map.of("select", "groups")).createPlan();
+        Map<String, List<String>> brief = PlanBrief.withoutRisks(plan).stream()
+                .collect(Collectors.toMap(PlanBrief.Answer::question, PlanBrief.Answer::lines));
+
+        assertThat(brief.get("Keeps")).singleElement().asString().contains("cluster of old");
+        assertThat(brief.get("Destroys")).allMatch(line -> line.contains("MirrorMaker"));
+        assertThat(brief.get("Creates")).noneMatch(line -> line.contains("brokers"));
+        assertThat(plan.findShownOverview().orElseThrow().after())
+                .extracting(Overview.Site::name)
+                .containsExactly("old", "new");
     }
 }
