@@ -127,11 +127,10 @@ public final class BootstrapApplicationProbe implements ApplicationProbe {
                     .map(ProducerTrace::toObservedClient)
                     .anyMatch(client -> client.transactionalId().isPresent()
                             && application.clients().claims(client));
-            boolean isQuiet = !usesOldList
-                    && !before.polled().plus(ClientWatch.MAX_POLL_GAP).isBefore(now);
+            Duration unobserved = ClientWatch.measureUnobservedTime(before.polled(), ClientWatch.METRIC_RETENTION, now);
             ApplicationWatch after = new ApplicationWatch(
                     now,
-                    isQuiet ? before.quietSince() : now,
+                    usesOldList ? now : before.quietSince().plus(unobserved),
                     before.wasSeen() || isPresent || usesOldList,
                     before.usesTransactions() || writesTransactions,
                     before.hasGoneBack() || isGoingBack);

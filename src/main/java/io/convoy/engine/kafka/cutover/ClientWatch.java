@@ -51,11 +51,8 @@ record ClientWatch(
      */
     private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
 
-    /**
-     * The longest gap between two polls that still counts as continuous observation. After a longer gap, the time for
-     * which no client has used the old brokers is counted from zero again.
-     */
-    static final Duration MAX_POLL_GAP = Duration.ofMinutes(2);
+    /** How long a broker keeps a client's request metric. A poll sees that far back, also after a restart of Convoy. */
+    static final Duration METRIC_RETENTION = Duration.ofHours(1);
 
     private static final NoteKey<ClientWatch> NOTE_KEY = new NoteKey<>("kafka-clients/watch", ClientWatch.class);
 
@@ -147,13 +144,15 @@ record ClientWatch(
     }
 
     private Instant computeQuietSince(Instant now) {
-        Duration interval = Duration.between(times.polled(), now);
-        if (interval.compareTo(MAX_POLL_GAP) > 0) {
-            return now;
-        }
-        return interval.compareTo(RATE_WINDOW) > 0
-                ? times.quietSince().plus(interval.minus(RATE_WINDOW))
-                : times.quietSince();
+        return times.quietSince()
+                .plus(measureUnobservedTime(
+                        times.polled(), requests.hasIdleCounter() ? RATE_WINDOW : METRIC_RETENTION, now));
+    }
+
+    /** Returns the part of the time between two polls that the second cannot see. It prolongs a quiet time, but never restarts it. */
+    static Duration measureUnobservedTime(Instant previousPoll, Duration visible, Instant now) {
+        Duration unobserved = Duration.between(previousPoll, now).minus(visible);
+        return unobserved.isNegative() ? Duration.ZERO : unobserved;
     }
 
     Duration quietDuration() {

@@ -79,6 +79,13 @@ record RequestLog(
         }
     }
 
+    /** Returns whether a client has only a metric from before the first reading, so that its next request creates none. */
+    boolean hasIdleCounter() {
+        return counters.values().stream()
+                .flatMap(broker -> broker.clients().stream())
+                .anyMatch(client -> !sightings.containsKey(client));
+    }
+
     List<String> listInconclusive() {
         return inconclusive.orElse(Set.of()).stream()
                 .filter(client -> !sightings.containsKey(client))

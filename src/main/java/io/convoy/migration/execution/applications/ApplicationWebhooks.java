@@ -85,7 +85,9 @@ class ApplicationWebhooks {
             if (receiver == null || !status.question().orElseThrow().callsWebhook()) {
                 needsPeople = true;
             } else {
-                pollWebhook(status, receiver, context).ifPresent(delays::add);
+                if (!context.windDown().isOnlyWatching()) {
+                    pollWebhook(status, receiver, context).ifPresent(delays::add);
+                }
                 needsPeople |= WebhookProgress.find(context.notes(), status)
                         .filter(WebhookProgress::needsOwner)
                         .isPresent();

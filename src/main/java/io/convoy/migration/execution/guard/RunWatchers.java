@@ -38,7 +38,7 @@ public class RunWatchers {
 
     /** Advances the tasks after a step's poll. Returns what the watchers then find, or empty if they must not be called now. */
     public Optional<WatcherFindings> watch(Position position, StepContext context) {
-        return collect(tasks, position, context);
+        return context.windDown().isOnlyWatching() ? observe(position, context) : collect(tasks, position, context);
     }
 
     /** Like {@link #watch}, for a run that rests. */

@@ -5,8 +5,10 @@ import java.util.Set;
 
 /** What can interrupt a step, and which work in flight is finished first. The runner and the forecast share this table. */
 public enum InterruptionCause {
-    /** A hold, a failing health check, a closed window, a change freeze or an agreed date. */
+    /** A hold, a failing health check or an agreed date. */
     SCHEDULE(WorkInFlight.OPERATION, WorkInFlight.STOPPED_CLIENTS, WorkInFlight.CLIENT_TRIAL),
+    /** No window is open, or a change freeze applies. */
+    CLOSED_WINDOW(WorkInFlight.OPERATION, WorkInFlight.STOPPED_CLIENTS, WorkInFlight.CLIENT_TRIAL),
     WAVE_PAUSE(WorkInFlight.STOPPED_CLIENTS, WorkInFlight.CLIENT_TRIAL),
     /** The pause of one run is the operator's emergency stop, so it waits for nothing that depends on people. */
     RUN_PAUSE(WorkInFlight.CLIENT_TRIAL),
@@ -23,6 +25,9 @@ public enum InterruptionCause {
     }
 
     public PollMode selectMode(WorkInFlight work) {
+        if (this == CLOSED_WINDOW && work == WorkInFlight.WATCH) {
+            return PollMode.WATCH;
+        }
         return finishedFirst.contains(work) ? PollMode.WIND_DOWN : PollMode.OBSERVE;
     }
 }

@@ -9,6 +9,8 @@ public enum PollMode {
     PROCEED,
     /** The handler finishes its work in flight, and starts nothing new. */
     WIND_DOWN,
+    /** The handler, which only reads, is called. Nothing that changes the cluster or moves clients runs beside it. */
+    WATCH,
     /** The run rests, and its handler is not called. */
     OBSERVE;
 

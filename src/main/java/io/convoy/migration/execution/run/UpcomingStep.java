@@ -44,6 +44,9 @@ public record UpcomingStep(
         if (downtime.isPresent()) {
             return areClientsDown ? WorkInFlight.STOPPED_CLIENTS : WorkInFlight.NONE;
         }
+        if (begun && !isWayBack() && planned.apply().isWatch()) {
+            return WorkInFlight.WATCH;
+        }
         return begun && !planned.apply().canBeInterrupted() ? WorkInFlight.OPERATION : WorkInFlight.NONE;
     }
 

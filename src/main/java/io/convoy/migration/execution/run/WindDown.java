@@ -14,12 +14,22 @@ public final class WindDown {
 
     private final List<Interruption> interruptions;
     private final boolean endsWhenSafe;
+    private final boolean isOnlyWatching;
     private boolean hasWorkInFlight;
 
     /** {@code endsWhenSafe} is false if the step is polled to its end whatever its handler reports, as in a downtime. */
     public WindDown(List<Interruption> interruptions, boolean endsWhenSafe) {
+        this(interruptions, endsWhenSafe, false);
+    }
+
+    private WindDown(List<Interruption> interruptions, boolean endsWhenSafe, boolean isOnlyWatching) {
         this.interruptions = new ArrayList<>(interruptions);
         this.endsWhenSafe = endsWhenSafe;
+        this.isOnlyWatching = isOnlyWatching;
+    }
+
+    public static WindDown ofWatch(List<Interruption> interruptions) {
+        return new WindDown(interruptions, false, true);
     }
 
     public static WindDown notRequested() {
@@ -33,6 +43,11 @@ public final class WindDown {
 
     public boolean isRequested() {
         return !interruptions.isEmpty();
+    }
+
+    /** Returns whether the poll has the mode {@link PollMode#WATCH}. */
+    public boolean isOnlyWatching() {
+        return isOnlyWatching;
     }
 
     /** Returns whether a person waits for the run to stop. */

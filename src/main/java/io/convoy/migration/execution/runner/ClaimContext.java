@@ -69,6 +69,9 @@ record ClaimContext(
     }
 
     WindDown createWindDown() {
+        if (mode() == PollMode.WATCH) {
+            return WindDown.ofWatch(interruptions);
+        }
         return new WindDown(
                 interruptions, PollMode.select(interruptions, upcomingStep.workInFlight()) == PollMode.OBSERVE);
     }

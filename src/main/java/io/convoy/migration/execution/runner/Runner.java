@@ -12,6 +12,7 @@ import io.convoy.migration.execution.guard.HandlerDecorator;
 import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.guard.StepPrelude;
+import io.convoy.migration.execution.guard.StepPreparation;
 import io.convoy.migration.execution.guard.StreamSupervisor;
 import io.convoy.migration.execution.guard.WatcherFindings;
 import io.convoy.migration.execution.notes.NetworkStatus;
@@ -226,6 +227,8 @@ public class Runner {
     private Outcome checkAndAdvance(ClaimedStep claimedStep, Position position, StepContext context) {
         return preludes.stream()
                 .filter(prelude -> claimedStep.override().isEmpty() || prelude.isMandatory(position))
+                .filter(prelude -> !(prelude instanceof StepPreparation
+                        && context.windDown().isOnlyWatching()))
                 .flatMap(prelude -> prelude.check(position, context).stream())
                 .findFirst()
                 .map(outcome -> ClientGates.closeUnchecked(outcome, position, claimedStep.attempt()))

@@ -489,6 +489,11 @@ public sealed interface CassandraStep extends Step {
         }
 
         @Override
+        public boolean isWatch() {
+            return true;
+        }
+
+        @Override
         public StepTraits traits() {
             return StepTraits.of(Flag.VERIFIES);
         }

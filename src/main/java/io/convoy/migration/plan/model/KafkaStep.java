@@ -171,6 +171,11 @@ public sealed interface KafkaStep extends Step {
         }
 
         @Override
+        public boolean isWatch() {
+            return true;
+        }
+
+        @Override
         public boolean waitsForOperator() {
             return true;
         }

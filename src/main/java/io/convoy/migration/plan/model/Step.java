@@ -27,6 +27,11 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
         return true;
     }
 
+    /** Returns whether this step only watches clients for a quiet time. Once it has begun, it needs no open window. */
+    default boolean isWatch() {
+        return false;
+    }
+
     /** Returns the work that this step may have in flight until its handler has wound down. */
     default WorkInFlight workToWindDown() {
         return WorkInFlight.NONE;

@@ -157,6 +157,11 @@ public sealed interface TwoClusterStep extends Step {
      */
     record AwaitQuiet(String datacenter, Duration apart) implements TwoClusterStep {
         @Override
+        public boolean isWatch() {
+            return true;
+        }
+
+        @Override
         public StepTraits traits() {
             return StepTraits.of(Flag.VERIFIES);
         }
@@ -182,6 +187,11 @@ public sealed interface TwoClusterStep extends Step {
      * the duration {@code apart}.
      */
     record DrainTopics(String datacenter, Duration apart) implements TwoClusterStep {
+        @Override
+        public boolean isWatch() {
+            return true;
+        }
+
         @Override
         public StepTraits traits() {
             return StepTraits.NONE;

@@ -3,6 +3,8 @@ package io.convoy.migration.plan.model;
 /** What a run would leave unfinished if it stopped polling its step now. */
 public enum WorkInFlight {
     NONE,
+    /** A wait for a quiet time, which changes nothing, and would miss the clients that run only outside the windows. */
+    WATCH,
     /** An operation that must not be interrupted, such as a decommission. */
     OPERATION,
     /** Clients that were asked to stop, and have not started again. */

@@ -64,7 +64,9 @@ public class NextStepReader {
         boolean passesPointOfNoReturn = run.state().currentDirection() == RunState.Direction.FORWARD
                 && current.planned().apply() instanceof GeneralStep.PointOfNoReturn;
         NextStep nextStep = describe(run, steps, current);
+        boolean isWatching = nextStep.started() && current.planned().apply().isWatch();
         return StepAdmission.findWithholdReason(member, holds, nextStep, now)
+                .filter(reason -> !(isWatching && reason instanceof WithholdReason.Closed))
                 .or(() -> findAmendment(run))
                 .or(() -> passesPointOfNoReturn && !nextStep.started() ? findReachedLimit(member) : Optional.empty())
                 .or(() -> passesPointOfNoReturn

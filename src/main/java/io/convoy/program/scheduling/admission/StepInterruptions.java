@@ -28,7 +28,7 @@ final class StepInterruptions {
         }
         if (reason instanceof WithholdReason.Closed) {
             return new Interruption(
-                    InterruptionCause.SCHEDULE,
+                    InterruptionCause.CLOSED_WINDOW,
                     ScheduleCode.WINDOW_CLOSED
                             .toCondition(text)
                             .withEffect(reason.releaseTime().isPresent() ? Effect.WAIT : Effect.NEED_PERSON));

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeaveClientsHandlerTest {
 
@@ -159,20 +161,20 @@ class LeaveClientsHandlerTest {
         assertThat(needOf(cluster.pollBeyondQuietTime())).isEqualTo(OperatorRequest.Need.CONFIRMATION);
     }
 
-    @Test
-    void aSlowPollCountsOnlyTenSecondsAndALongPauseRestartsTheCount() {
+    @ParameterizedTest
+    @CsvSource({"PT5M, false, PT5M8S", "PT3H, false, PT1H4S", "PT5M, true, PT14S"})
+    void theQuietTimeSurvivesAnOutageOfConvoyAndCountsWhatTheBrokersRemember(
+            Duration outage, boolean hasIdleCounter, Duration quiet) {
+        if (hasIdleCounter) {
+            cluster.counters.put("from-before-the-move", false);
+        }
         cluster.poll();
         cluster.poll();
-        cluster.advanceTime(Duration.ofSeconds(26));
+        cluster.advanceTime(outage);
         cluster.poll();
-        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration())
-                .isEqualTo(Duration.ofSeconds(14));
 
-        cluster.advanceTime(Duration.ofMinutes(2));
-        cluster.poll();
-
         assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration())
-                .isZero();
+                .isEqualTo(quiet);
     }
 
     @Test

@@ -209,7 +209,7 @@ final class FaultyKafkaWorld implements World {
                 : machines.findNextCompletion();
     }
 
-    /** A pause of two minutes would restart the cutover's quiet time. */
+    /** The cutover needs several samples within its quiet time. */
     @Override
     public Duration longestSkip() {
         return isAtCutover ? Duration.ofSeconds(110) : Duration.ofMinutes(10);

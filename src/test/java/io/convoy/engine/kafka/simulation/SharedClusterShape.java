@@ -39,6 +39,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
     private static final Choice MEGABYTES = Choice.of("megabytes", 20, 200, 600);
     private static final Choice THROTTLE = Choice.of("throttle", "none", "20MiB");
     private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "none", "7d");
+    private static final Choice CLIENTS_QUIET = Choice.of("clientsQuiet", "none", "none", "none", "25h");
     private static final Choice NODE_STATES = Choice.of("node-states", "provider", "ports");
     private static final Choice JMX = Choice.of("jmx", "yes", "yes", "no");
     private static final Choice AUDIT_TRAFFIC = Choice.of("audit", "idle", "idle", "idle", "sparse");
@@ -84,6 +85,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                                 MEGABYTES,
                                 THROTTLE,
                                 KEEP_OLD_DATA,
+                                CLIENTS_QUIET,
                                 NODE_STATES,
                                 JMX,
                                 AUDIT_TRAFFIC,
@@ -132,7 +134,8 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                         describeSite("new", 2, options.number(NEW_BROKERS)))
                 + (usesZooKeeper ? "  zookeeperServers: " + listZooKeeperServers(4) + "\n" : "")
                 + describeTargetKey(THROTTLE)
-                + describeTargetKey(KEEP_OLD_DATA));
+                + describeTargetKey(KEEP_OLD_DATA)
+                + describeTargetKey(CLIENTS_QUIET));
     }
 
     private String describeTargetKey(Choice key) {

@@ -65,7 +65,8 @@ class InterruptionTest {
         LEADER_TRIAL,
         DOWNTIME,
         APPLICATION,
-        REBUILD
+        REBUILD,
+        QUIET_TIME
     }
 
     @Inject
@@ -94,6 +95,7 @@ class InterruptionTest {
             HOLD,         DOWNTIME,     WIND_DOWN, WIND_DOWN
             HOLD,         APPLICATION,  WIND_DOWN, WIND_DOWN
             HOLD,         REBUILD,      OBSERVE,   OBSERVE
+            HOLD,         QUIET_TIME,   OBSERVE,   OBSERVE
             HEALTH_CHECK, LEADER_TRIAL, WIND_DOWN, OBSERVE
             HEALTH_CHECK, DOWNTIME,     WIND_DOWN, WIND_DOWN
             HEALTH_CHECK, APPLICATION,  WIND_DOWN, WIND_DOWN
@@ -102,6 +104,7 @@ class InterruptionTest {
             WINDOW,       DOWNTIME,     WIND_DOWN, WIND_DOWN
             WINDOW,       APPLICATION,  WIND_DOWN, WIND_DOWN
             WINDOW,       REBUILD,      OBSERVE,   OBSERVE
+            WINDOW,       QUIET_TIME,   WATCH,     WATCH
             CLOSED_GATE,  LEADER_TRIAL, PROCEED,   PROCEED
             CLOSED_GATE,  DOWNTIME,     OBSERVE,   OBSERVE
             CLOSED_GATE,  APPLICATION,  WIND_DOWN, WIND_DOWN
@@ -183,6 +186,17 @@ class InterruptionTest {
     }
 
     @Test
+    void noTaskActsBesideAWatchOutsideTheWindows() {
+        begin(Work.QUIET_TIME);
+        interrupt(Cause.WINDOW);
+        List<Position> actedAt = new ArrayList<>();
+        rig.tasks.add((position, context) -> actedAt.add(position));
+
+        assertThat(poll()).isEqualTo(PollMode.WATCH);
+        assertThat(actedAt).isEmpty();
+    }
+
+    @Test
     void anObservationThatAResumptionHasOvertakenIsDiscarded() {
         begin(Work.REBUILD);
         interrupt(Cause.RUN_PAUSE);
@@ -235,6 +249,7 @@ class InterruptionTest {
         return switch (work) {
             case LEADER_TRIAL ->
                 planOnly(new KafkaStep.MovePartitions(List.of(1), List.of(2), false, 1, Optional.empty()));
+            case QUIET_TIME -> planOnly(new CassandraStep.ProveNoClients("old", Duration.ofHours(25)));
             case DOWNTIME ->
                 MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move()).steps().stream()
                         .dropWhile(planned -> !planned.id().word().equals("stop-consumers"))
@@ -308,6 +323,9 @@ class InterruptionTest {
         rig.pollOnce();
         if (rig.scripts.calls().isEmpty()) {
             return PollMode.OBSERVE;
+        }
+        if (rig.scripts.lastContext().windDown().isOnlyWatching()) {
+            return PollMode.WATCH;
         }
         return rig.scripts.lastContext().windDown().isRequested() ? PollMode.WIND_DOWN : PollMode.PROCEED;
     }
