@@ -31,17 +31,19 @@ final class ClientGateBriefer implements StepPrecondition {
             new GateBriefing(ClientRoute.find(position)
                             .map(route -> describe(
                                     context.cluster(),
-                                    route.prefix().isPresent() && !CommonCutover.haveConsumersMoved(position)))
+                                    route.prefix().isPresent(),
+                                    !CommonCutover.haveConsumersMoved(position)))
                             .orElse(List.of()))
                     .saveTo(context.notes(), context.step().word());
         }
         return Optional.empty();
     }
 
-    private static List<String> describe(Cluster cluster, boolean readsCopies) {
+    private static List<String> describe(Cluster cluster, boolean isMirrored, boolean asksReaders) {
         DestinationSettings settings = DestinationSettings.of(cluster);
         List<String> lines = new ArrayList<>(List.of(
-                "Each client's settings in " + settings.datacenter() + " are " + settings.formatProperties(readsCopies)
+                "Each client's settings in " + settings.datacenter() + " are "
+                        + settings.formatProperties(isMirrored, asksReaders)
                         + " (unless it has a listener of its own).",
                 settings.describeTest()));
         ExistingTarget.of(cluster).ifPresent(target -> target.principals()

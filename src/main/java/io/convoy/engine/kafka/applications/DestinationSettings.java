@@ -14,13 +14,14 @@ record DestinationSettings(String datacenter, KafkaConnection connection) {
         return new DestinationSettings(datacenter, KafkaConnection.forSide(nodes, datacenter));
     }
 
-    String formatProperties(boolean readsCopies) {
+    /** In a drain-out, the reset covers a topic that appears while its group runs, because Kafka then refuses start offsets. */
+    String formatProperties(boolean isMirrored, boolean isReader) {
         List<String> settings = new ArrayList<>(List.of(
                 "bootstrap.servers=" + connection.bootstrap(),
                 "security.protocol=" + connection.security().protocol()));
         connection.security().mechanism().ifPresent(mechanism -> settings.add("sasl.mechanism=" + mechanism));
-        if (readsCopies) {
-            settings.add("isolation.level=read_committed");
+        if (isReader) {
+            settings.add(isMirrored ? "isolation.level=read_committed" : "auto.offset.reset=earliest");
         }
         return String.join(" ", settings);
     }

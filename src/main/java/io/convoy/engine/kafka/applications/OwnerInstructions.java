@@ -47,7 +47,7 @@ final class OwnerInstructions {
                     .step()
                     .prefix()
                     .map(prefix -> prefix.isEmpty() ? "" : " Read each topic with and without the prefix " + prefix)
-                    .orElse(" Begin at the earliest offset in " + checks.to() + "."));
+                    .orElse(""));
         }
         if (!application.internalTopics().isEmpty()) {
             text.append(
@@ -84,8 +84,9 @@ final class OwnerInstructions {
     private static String describeSettings(ApplicationChecks checks) {
         return " Its settings in " + checks.to() + " are "
                 + DestinationSettings.of(checks.poll().context().cluster())
-                        .formatProperties(checks.poll().isMirrored()
-                                && !checks.application().reads().isEmpty())
+                        .formatProperties(
+                                checks.poll().isMirrored(),
+                                !checks.application().reads().isEmpty())
                 + " (unless it has a listener of its own)." + describeLogins(checks);
     }
 

@@ -23,6 +23,9 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** Reads and commits the offsets of named consumer groups. A group that Kafka refuses does not hold up the others. */
 public record GroupOffsetAdmin(Admin admin, ClusterStateReader.FutureAwaiter awaiter, Predicate<String> isMoved) {
+
+    /** The reason for a refused commit if the group has members. */
+    public static final String HAS_STARTED = "has started before its offsets were set; stop it";
     /**
      * A group in one cluster. One that does not exist has no members and no offsets.
      *
@@ -103,7 +106,7 @@ public record GroupOffsetAdmin(Admin admin, ClusterStateReader.FutureAwaiter awa
                 if (!(e instanceof KafkaAccessException || e.getCause() instanceof UnknownMemberIdException)) {
                     throw e;
                 }
-                refusals.put(name, e.findOperatorMessage().orElse("has started before its offsets were set; stop it"));
+                refusals.put(name, e.findOperatorMessage().orElse(HAS_STARTED));
             }
         });
         return refusals;

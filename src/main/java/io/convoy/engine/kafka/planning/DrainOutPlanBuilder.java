@@ -76,6 +76,11 @@ public final class DrainOutPlanBuilder {
         findings.addAll(applications.isEmpty() ? List.of(orderedSwitch.describeOrder()) : applications.listFindings());
         findings.add(new Finding(
                 Severity.NOTE,
+                "start offsets",
+                "From the first request to clients on, Convoy commits the earliest offset wherever an idle group lacks one, in both clusters.",
+                "Give its login Read on the groups."));
+        findings.add(new Finding(
+                Severity.NOTE,
                 "transactions",
                 "A transaction cannot span two clusters: one that reads in " + source + " cannot write in " + target
                         + ", so exactly-once processing starts again there.",
@@ -137,8 +142,7 @@ public final class DrainOutPlanBuilder {
                         "consumers",
                         "consumers-read-both",
                         "Consumers read " + source + " and " + target,
-                        new Gate("Does every consumer read " + source + " and " + target
-                                + ", under the same group and from the earliest offset in " + target + "?"),
+                        new Gate("Does every consumer read " + source + " and " + target + ", under the same group?"),
                         TwoClusterSteps.OPERATOR_DURATION)
                 .withTimeLimit(TwoClusterSteps.OPERATOR_TIMEOUT)
                 .withReason("A consumer that moves after the producers would miss their new records, or get them late.")

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.convoy.engine.kafka.brokers.AwaitNewClusterHandler;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
+import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.guards.PlanPosition;
+import io.convoy.engine.kafka.guards.StartOffsetTask;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.lab.kafkaclients.PairWitness;
@@ -30,6 +33,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +66,8 @@ class DrainOutIT {
     private static final Duration APART = Duration.ofSeconds(3);
     private static final String FROM = "dc_from";
     private static final String TO = "dc_to";
+    private static final String JOBS = "jobs";
+    private static final String BATCH_JOB = "batch-job";
 
     private static KafkaRig rig;
     private static LabSteps steps;
@@ -77,6 +83,8 @@ class DrainOutIT {
         KafkaClusterPair.createTopic("table", 2, Map.of("cleanup.policy", "compact"));
         KafkaClusterPair.createTopic("paid", 1, Map.of());
         sendInOneTransaction("paid", 5);
+        KafkaClusterPair.createTopic(JOBS, 1, Map.of());
+        new TextRecords(SOURCE).commit(BATCH_JOB, Map.of(new TopicPartition(JOBS, 0), new OffsetAndMetadata(0)));
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
         rig = new KafkaRig(SOURCE, DESTINATION, DrainOutPlanBuilder.STRATEGY)
                 .withTargetSettings(KafkaClusterPair.targetSettings(Map.of()));
@@ -147,6 +155,22 @@ class DrainOutIT {
 
     @Test
     @Order(6)
+    void aDefaultConsumerThatStartsAfterItsProducerSkipsNothing() throws Exception {
+        awaitStartOffsets(1);
+        source().increasePartitions(Map.of(JOBS, 2));
+        awaitStartOffsets(2);
+        try (KafkaProducer<byte[], byte[]> producer = producer(DESTINATION, Map.of())) {
+            producer.send(new ProducerRecord<>(JOBS, 0, null, bytes("first"))).get();
+            producer.send(new ProducerRecord<>(JOBS, 1, null, bytes("in a later partition")))
+                    .get();
+        }
+
+        assertThat(new TextRecords(DESTINATION).readWithDefaults(BATCH_JOB, JOBS, 2))
+                .containsExactlyInAnyOrder("first", "in a later partition");
+    }
+
+    @Test
+    @Order(7)
     void theRunWaitsUntilEveryGroupReadsBothClusters() {
         new PairOffsetScenarios(rig, steps).measureOffsets("measure-before");
         ReadBothHandler handler = new ReadBothHandler(rig.connections());
@@ -162,7 +186,7 @@ class DrainOutIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aProducerThatStaysOnTheSourceIsDetected() {
         AwaitQuietHandler handler = new AwaitQuietHandler(rig.connections());
         AwaitQuiet step = new AwaitQuiet(FROM, APART);
@@ -180,7 +204,7 @@ class DrainOutIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void unreadRecordsAreNeverDropped() throws Exception {
         try (KafkaProducer<byte[], byte[]> producer = producer(DESTINATION, Map.of())) {
             producer.send(new ProducerRecord<>("table", 0, bytes("k"), bytes("v")))
@@ -194,7 +218,7 @@ class DrainOutIT {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void theSourceIsDrainedWhenTheLastGroupHasReadAllRecordsDespiteTransactionMarkers() throws Exception {
         commit("slow", 2);
         DrainTopicsHandler handler = new DrainTopicsHandler(rig.connections());
@@ -210,7 +234,7 @@ class DrainOutIT {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void theSourceIsRetiredWhenItsReadersHaveLeftAndLateRecordsAreReadOrNamedAsLost() throws Exception {
         new PairOffsetScenarios(rig, steps).assertEachClusterIsComparedWithItself();
         LeaveGroupsHandler handler = new LeaveGroupsHandler(rig.connections());
@@ -227,7 +251,7 @@ class DrainOutIT {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void noRecordWasLostOrDoubled() {
         witness.stop();
         List<PairWitness.TopicContents> topics = new ArrayList<>(LEFT);
@@ -242,7 +266,7 @@ class DrainOutIT {
 
     /** Follows "Recover a topic" of {@code docs/guides/aftercare.md}, with the destination as the scratch cluster. */
     @Test
-    @Order(12)
+    @Order(13)
     void aTopicIsReadBackFromTheFilesOfAStoppedBroker() throws Exception {
         try (Admin admin = KafkaClusterPair.createAdmin(DESTINATION)) {
             admin.createTopics(List.of(new NewTopic("recovered", 1, (short) 1)
@@ -273,6 +297,26 @@ class DrainOutIT {
 
         assertThat(DeletionScenarios.readTimestamps(DESTINATION, "recovered", 6))
                 .hasSize(6);
+    }
+
+    private static void awaitStartOffsets(int partitions) {
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreException(UnreachableKafkaException.class)
+                .untilAsserted(() -> {
+                    PlanPosition gate = PlanPosition.at(
+                            plan,
+                            "consumers-read-both",
+                            RunState.Direction.FORWARD,
+                            rig.cluster(),
+                            rig.notes(),
+                            Instant.now());
+                    assertThat(gate.check(new TopicsProof(rig.connections()))).isEmpty();
+                    assertThat(gate.check(new StartOffsetTask(rig.connections())))
+                            .isEmpty();
+                    assertThat(List.of(SOURCE, DESTINATION))
+                            .allSatisfy(side -> assertThat(new TextRecords(side).readOffsets(BATCH_JOB))
+                                    .hasSize(partitions));
+                });
     }
 
     private static List<Path> listFiles(LabNode node, String glob) {

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.twoclusters;
 
 import static java.util.Objects.requireNonNull;
+import static org.awaitility.Awaitility.await;
 
 import io.convoy.lab.nodes.KafkaLayout;
 import java.time.Duration;
@@ -69,6 +70,22 @@ record TextRecords(KafkaLayout cluster) {
                         10),
                 new StringDeserializer(),
                 new StringDeserializer());
+    }
+
+    /** Reads at least so many values with a consumer that has only default settings. */
+    List<String> readWithDefaults(String group, String topic, int count) {
+        List<String> values = new ArrayList<>();
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", group),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.subscribe(List.of(topic));
+            await().atMost(Duration.ofMinutes(2)).pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+                return values.size() >= count;
+            });
+        }
+        return values;
     }
 
     /** Returns the group's next records in each partition in which it has an offset. */

@@ -143,6 +143,9 @@ record AdminChanges(RecordCluster cluster, ClusterLink link) {
             return Maps.transformValues(offsets, offset -> Errors.UNKNOWN_MEMBER_ID);
         }
         offsets.forEach((partition, offset) -> group.commit(cluster.getLog(partition).id, offset.offset()));
+        offsets.keySet()
+                .forEach(partition ->
+                        cluster.getLog(partition).groupsWithGivenOffset.add(name));
         link.acknowledge("commits " + Maps.transformValues(offsets, OffsetAndMetadata::offset) + " for " + name);
         return Maps.transformValues(offsets, offset -> Errors.NONE);
     }

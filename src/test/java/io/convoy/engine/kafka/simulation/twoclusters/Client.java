@@ -53,6 +53,12 @@ final class Client {
 
     boolean isTransactional;
 
+    /** Whether its owner has copied {@code auto.offset.reset=earliest} into its settings for the destination. */
+    boolean resetsToEarliest;
+
+    /** Its owner changes only the addresses. */
+    boolean keepsDefaults;
+
     /** No ACL keeps it from writing. */
     boolean isSuperUser;
 
@@ -64,6 +70,10 @@ final class Client {
 
     boolean hasGroup() {
         return !reads.isEmpty() && !isCache;
+    }
+
+    void copySettings(String request) {
+        resetsToEarliest |= !keepsDefaults && request.contains("auto.offset.reset=earliest");
     }
 
     void readOnly(List<RecordCluster> clusters) {

@@ -60,6 +60,7 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
 
     List<Fault> listScripted() {
         return List.of(
+                Fault.of("keep-defaults", chosen -> estate.clients.forEach(client -> client.keepsDefaults = true)),
                 Fault.of(
                         "make-super-user",
                         chosen -> estate.findClient(chosen.text(CLIENT)).orElseThrow().isSuperUser = true,

@@ -37,6 +37,7 @@ record ClusterLink(RecordCluster cluster, ConvoyLink network, Optional<ApiExcept
             if (method.equals("close")) {
                 return null;
             }
+            cluster.beforeCall.run();
             VirtualTime.spend(isOpen() ? ROUND_TRIP : API_TIMEOUT);
             return AdminResults.ofMethod(
                     method,

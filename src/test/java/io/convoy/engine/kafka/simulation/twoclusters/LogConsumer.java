@@ -73,6 +73,7 @@ final class LogConsumer implements Stubs.Behavior {
     }
 
     private ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+        cluster.beforeCall.run();
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> records = new HashMap<>();
         if (link.isOpen()) {
             positions.keySet().forEach(partition -> cluster.findLog(partition)

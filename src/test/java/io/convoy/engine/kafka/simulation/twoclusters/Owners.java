@@ -5,10 +5,12 @@ import io.convoy.migration.execution.applications.ApplicationAnswer;
 import io.convoy.migration.execution.applications.ApplicationQuestion;
 import io.convoy.migration.execution.applications.ApplicationRow;
 import io.convoy.migration.execution.applications.ApplicationStatus;
+import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.ApplicationBoard;
 import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.TwoClusterStep;
@@ -24,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The clients' owners. They do exactly what a gate or the board of applications asks, each at a random time. */
+/** The clients' owners. They stop and start what is asked, each at a random time. They copy the offered settings, skip all advice, and answer yes without checking. */
 final class Owners {
 
     private static final int LONGEST_DELAY_SECONDS = 900;
@@ -50,7 +52,11 @@ final class Owners {
         Predicate<String> topics = topic -> !gate.question().contains("compacted") || topic.equals(Estate.PROFILES);
         String name = (position.direction() == RunState.Direction.BACK ? "undo-" : "")
                 + position.plan().steps().get(position.step()).id().word();
+        Optional<GateBriefing> briefing = GateBriefing.find(
+                convoy.get(NoteStore.class).open(convoy.id()),
+                position.plan().steps().get(position.step()).id());
         for (Client client : estate.clients) {
+            briefing.ifPresent(offered -> offered.lines().forEach(client::copySettings));
             switch (name) {
                 case "stop-consumers" -> client.readsFrom.remove(source);
                 case "start-consumers" -> client.readOnly(List.of(destination));
@@ -95,10 +101,7 @@ final class Owners {
     }
 
     private Stream<ApplicationRow> listQuestions() {
-        return readBoard().stream()
-                .filter(row -> convoy.isUp()
-                        && row.state() == ApplicationStatus.State.ASKED
-                        && !row.detail().startsWith("Do not stop it yet"));
+        return readBoard().stream().filter(row -> convoy.isUp() && row.state() == ApplicationStatus.State.ASKED);
     }
 
     private void scheduleAnswer(ApplicationRow asked) {
@@ -120,6 +123,7 @@ final class Owners {
         RecordCluster to = question.key().contains("-back-") ? estate.source : estate.destination;
         for (Client client : estate.clients) {
             if (isAddressed(client, application, question)) {
+                client.copySettings(question.text());
                 if (question.action() == ClientGate.Action.STOP) {
                     client.readsFrom.remove(estate.getOther(to));
                     client.stopProducers(estate.getOther(to), topic -> true);

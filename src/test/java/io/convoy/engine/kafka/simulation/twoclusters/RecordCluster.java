@@ -33,6 +33,9 @@ final class RecordCluster {
     /** Is told of a topic just before Convoy deletes it or gives up its brokers. */
     Consumer<RecordTopic> beforeDestruction = topic -> {};
 
+    /** Runs before each request and fetch of Convoy. */
+    Runnable beforeCall = () -> {};
+
     ImitatedService service = ImitatedService.NONE;
     String clusterId;
 

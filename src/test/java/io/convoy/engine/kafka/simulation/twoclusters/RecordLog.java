@@ -31,6 +31,7 @@ final class RecordLog {
     private record Segment(long firstTimestamp, long largestTimestamp) {}
 
     final TopicPartition id;
+    final Set<String> groupsWithGivenOffset = new HashSet<>();
     final RecordTopic topic;
 
     long start;

@@ -100,6 +100,8 @@ public abstract class TwoClusterStrategy implements Strategy {
             types.add("proof:mirror");
             types.add("proof:moved-offsets");
             types.add("proof:repeated-copies");
+        } else {
+            types.add("proof:start-offsets");
         }
         return types;
     }

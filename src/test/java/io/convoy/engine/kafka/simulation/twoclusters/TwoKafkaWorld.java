@@ -72,7 +72,7 @@ final class TwoKafkaWorld implements World {
         machines = new Machines(estate.source, estate.destination, estate.worker, link);
         records = new RecordInvariants(estate);
         protection = new ProtectionInvariants(estate);
-        workload = new Workload(estate, records, new Random(seeds.nextLong()));
+        workload = new Workload(estate, records, new Random(seeds.nextLong()), new Random(seed));
         ownersRandom = new Random(seeds.nextLong());
         cluster = options.createEntry(1);
         connect();
@@ -155,6 +155,7 @@ final class TwoKafkaWorld implements World {
     @Override
     public void begin(SimulatedConvoy convoy) {
         workload.begin();
+        Stream.of(estate.source, estate.destination).forEach(side -> side.beforeCall = workload::interleave);
         staying.begin(link);
         destinationOwner.begin(link);
         server = convoy;

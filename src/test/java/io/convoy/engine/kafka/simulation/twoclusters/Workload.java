@@ -2,10 +2,14 @@ package io.convoy.engine.kafka.simulation.twoclusters;
 
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 
@@ -20,13 +24,23 @@ final class Workload {
     private static final Duration TRANSACTION_TIME = Duration.ofSeconds(2);
     private static final int INITIAL_RECORDS = 20;
     private static final int KEYS = 24;
+    private static final Duration LONGEST_ADVANCE = Duration.ofSeconds(45);
+    private static final int CALLS_PER_INTERLEAVING = 8;
 
     private final Estate estate;
     private final RecordInvariants invariants;
     private final ClientLibrary library;
     private final Random random;
+    private final Random interleaving;
+    private final Set<TopicPartition> initialPartitions;
 
-    Workload(Estate estate, RecordInvariants invariants, Random random) {
+    /** When each client works next. One that has worked early is absent until that time. */
+    private final Map<Client, Instant> dueWork = new HashMap<>();
+
+    Workload(Estate estate, RecordInvariants invariants, Random random, Random interleaving) {
+        this.interleaving = interleaving;
+        this.initialPartitions =
+                estate.source.listLogs().stream().map(log -> log.id).collect(Collectors.toSet());
         this.estate = estate;
         this.invariants = invariants;
         this.library = estate.options.library();
@@ -43,11 +57,29 @@ final class Workload {
     private void scheduleWork(Client client) {
         long delay =
                 Math.min(LONGEST_INTERVAL.toMillis(), (long) (MEAN_INTERVAL.toMillis() * random.nextExponential()));
+        dueWork.put(client, VirtualTime.now().plusMillis(delay));
         VirtualTime.after(Duration.ofMillis(delay), () -> {
-            read(client);
-            write(client, 1);
+            work(client);
             scheduleWork(client);
         });
+    }
+
+    /** May let a client act between two calls of Convoy. It does its next work a little early, so that its rate stays the same. */
+    void interleave() {
+        if (interleaving.nextInt(CALLS_PER_INTERLEAVING) == 0) {
+            Client client = estate.clients.get(interleaving.nextInt(estate.clients.size()));
+            if (dueWork.getOrDefault(client, Instant.MAX)
+                    .isBefore(VirtualTime.now().plus(LONGEST_ADVANCE))) {
+                work(client);
+            }
+        }
+    }
+
+    private void work(Client client) {
+        if (dueWork.remove(client) != null) {
+            read(client);
+            write(client, 1);
+        }
     }
 
     /** Sends records to each of the client's topics. A send that fails is not acknowledged, and not repeated. */
@@ -143,15 +175,20 @@ final class Workload {
     }
 
     /**
-     * A drain-out asks for the earliest offset. In a new partition and after retention, the default would skip records
-     * without any move, so owners start at the earliest there too.
+     * In a new partition and after retention, the default would skip records without any move, so clients start at the earliest there.
      */
     private boolean startsAtEarliest(
             Client client, RecordCluster cluster, RecordLog log, Optional<Long> committed, boolean isNew) {
         return client.isCache
-                || (!estate.options.isMirrored() && cluster.equals(estate.destination))
-                || isNew
+                || (cluster.equals(estate.destination) && mayRelyOnReset(client, log))
+                || (isNew && !client.keepsDefaults)
                 || committed.filter(offset -> offset < log.start).isPresent();
+    }
+
+    /** The offered setting must not hide a start offset that Convoy could have committed before any client moved. */
+    private boolean mayRelyOnReset(Client client, RecordLog log) {
+        return client.resetsToEarliest
+                && (!initialPartitions.contains(log.id) || log.groupsWithGivenOffset.contains(client.name));
     }
 
     private boolean canUse(Client client, RecordCluster cluster) {
