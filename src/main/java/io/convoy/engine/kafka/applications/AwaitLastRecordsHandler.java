@@ -67,7 +67,7 @@ class AwaitLastRecordsHandler implements StepHandler<AwaitLastRecords, AwaitLast
         List<StepObjection> outstanding = records.findOutstanding(topics, context.attemptStarted());
         if (outstanding.isEmpty() && step.topics() == TopicSelection.STREAMS) {
             // Convoy cannot see where the stopped consumers wrote their output, so it waits for every topic.
-            outstanding = records.findUncopied(firstLogs, 0);
+            outstanding = records.findUncopied(firstLogs);
         }
         if (outstanding.isEmpty()) {
             return Outcome.done(

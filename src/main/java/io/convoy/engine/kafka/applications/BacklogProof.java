@@ -4,29 +4,31 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.AwaitLastRecords;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Keeps the producers of ordered topics running while a backlog would keep them stopped for long. */
+/** Keeps the clients of a common gate running while a backlog would keep them stopped for long. */
 @Singleton
-final class BacklogProof implements ClientGateProof {
+public final class BacklogProof implements ClientGateProof {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final Function<StepContext, ClusterPair> clusterFactory;
 
     @Inject
-    BacklogProof(KafkaConnections connections, MirrorMakerReconciler reconciler) {
+    public BacklogProof(KafkaConnections connections, MirrorMakerReconciler reconciler) {
         this(context -> new LiveClusterPair(connections, reconciler, context));
     }
 
@@ -34,7 +36,12 @@ final class BacklogProof implements ClientGateProof {
         this.clusterFactory = clusterFactory;
     }
 
-    /** The name sorts after {@code mirror}, which must get its turn to restart a dead worker. */
+    /** Dead workers are restarted and new topics created first, or the backlog would never end. */
+    @Override
+    public Stage stage() {
+        return Stage.COMPARISON;
+    }
+
     @Override
     public String name() {
         return "ordered-backlog";
@@ -42,20 +49,35 @@ final class BacklogProof implements ClientGateProof {
 
     @Override
     public boolean appliesTo(ClientGate gate, Position position) {
-        return position.direction() == Direction.FORWARD && findWait(position).isPresent();
+        return (gate.action() == ClientGate.Action.STOP || gate.step() instanceof TwoClusterStep.StopService)
+                && ClientRoute.find(position)
+                        .filter(route ->
+                                route.prefix().isPresent() || findWait(position).isPresent())
+                        .isPresent();
     }
 
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
-        AwaitLastRecords step = findWait(position).orElseThrow();
-        LastRecords records =
-                new LastRecords(clusterFactory.apply(context), step.from(), step.to(), step.mirrored(), context);
-        return Optional.of(records.findLongBacklogs(records.listTopics(step.topics())))
-                .filter(backlogs -> !backlogs.isEmpty())
-                .map(backlogs -> new Outcome.Blocked(
-                        KafkaCode.BACKLOG_TOO_LARGE,
-                        "Stopped producers would have to wait for " + LastRecords.describe(backlogs),
-                        POLL_INTERVAL));
+        if (context.confirmation().isPresent()) {
+            // The clients have stopped, and a closed gate would only prolong that.
+            return Optional.empty();
+        }
+        ClientRoute route = ClientRoute.find(position).orElseThrow();
+        ClusterPair clusters = clusterFactory.apply(context);
+        LastRecords records = new LastRecords(
+                clusters, route.source(), route.destination(), route.prefix().isPresent(), context);
+        List<StepObjection> backlogs = records.findLongBacklogs(findWait(position)
+                .map(wait -> records.listTopics(wait.topics()))
+                .orElseGet(() ->
+                        clusters.readConsumption(route.source()).endOffsetSums().keySet()));
+        if (backlogs.isEmpty()) {
+            return Optional.empty();
+        }
+        String text = "Stopped clients would have to wait for " + LastRecords.describe(backlogs);
+        return Optional.of(
+                route.prefix().isPresent() && !records.noteEnds().areDue()
+                        ? Outcome.waiting(text, POLL_INTERVAL)
+                        : new Outcome.Blocked(KafkaCode.BACKLOG_TOO_LARGE, text, POLL_INTERVAL));
     }
 
     private static Optional<AwaitLastRecords> findWait(Position position) {

@@ -33,6 +33,9 @@ interface ClusterPair {
 
     LogReader openLogs(String datacenter);
 
+    /** Returns the offset in each partition before which no transaction is open. */
+    Map<PartitionId, Long> readStableOffsets(String datacenter);
+
     ServiceCluster.Factory openServices();
 
     /** Returns the offset up to which MirrorMaker has copied each partition. */

@@ -67,7 +67,7 @@ final class ConsumerOutputCheck implements StepPreparation {
         AwaitLastRecordsHandler.FirstEnds ends =
                 context.notes().find(KEY).orElseGet(() -> AwaitLastRecordsHandler.FirstEnds.of(logs));
         context.notes().put(KEY, ends);
-        List<StepObjection> outstanding = records.findUncopied(ends.limit(logs), 0);
+        List<StepObjection> outstanding = records.findUncopied(ends.limit(logs));
         return outstanding.isEmpty()
                 ? Optional.empty()
                 : Optional.of(AwaitLastRecordsHandler.waitFor(outstanding, ordered, clusters, context));

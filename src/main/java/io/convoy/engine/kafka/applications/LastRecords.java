@@ -10,7 +10,7 @@ import io.convoy.engine.kafka.twoclusters.DrainStatus;
 import io.convoy.engine.kafka.twoclusters.EndOffsets;
 import io.convoy.engine.kafka.twoclusters.GroupWaivers;
 import io.convoy.engine.kafka.twoclusters.MirrorBacklog;
-import io.convoy.engine.kafka.twoclusters.RecentWrites;
+import io.convoy.engine.kafka.twoclusters.NotedEnds;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -40,8 +40,8 @@ final class LastRecords {
     /** How long a topic must not grow after its producers are said to have stopped. */
     static final Duration QUIET_TIME = Duration.ofSeconds(5);
 
-    /** The backlog per partition above which an application is not asked to stop, because its pause would be long. */
-    private static final long MAX_BACKLOG = 10_000;
+    /** The lag per partition above which a drain-out stops no writer. Some consumers commit only every few minutes. */
+    private static final long MAX_GROUP_LAG = 10_000;
 
     private final ClusterPair clusters;
     private final String from;
@@ -49,7 +49,7 @@ final class LastRecords {
     private final boolean isMirrored;
     private final StepContext context;
     private @Nullable EndOffsets endOffsets;
-    private @Nullable ConsumptionSnapshot withoutRecentWrites;
+    private @Nullable NotedEnds notedEnds;
 
     LastRecords(ClusterPair clusters, String from, String to, boolean isMirrored, StepContext context) {
         this.clusters = clusters;
@@ -98,28 +98,31 @@ final class LastRecords {
     }
 
     List<StepObjection> findUnarrived(Map<PartitionId, LogSpan> logs) {
-        return isMirrored ? findUncopied(logs, 0) : findUnread(logs, group -> true, group -> 0);
+        return isMirrored ? findUncopied(logs) : findUnread(logs, group -> true, group -> 0);
     }
 
     /** Lists the backlogs that would keep an application waiting for long if it stopped now. */
     List<StepObjection> findLongBacklogs(Set<String> topics) {
-        if (withoutRecentWrites == null) {
-            withoutRecentWrites = new ConsumptionSnapshot(
-                    RecentWrites.excludeFrom(clusters.readConsumption(from).logs(), from, context), List.of());
-        }
-        Map<PartitionId, LogSpan> logs = withoutRecentWrites.selectLogs(topics);
+        Map<PartitionId, LogSpan> noted = noteEnds().limit(selectLogs(topics));
         return isMirrored
-                ? findUncopied(logs, MAX_BACKLOG)
-                : findUnread(logs, group -> true, group -> group.hasMembers() ? MAX_BACKLOG : 0);
+                ? findUncopied(noted)
+                : findUnread(noted, group -> true, group -> group.hasMembers() ? MAX_GROUP_LAG : 0);
     }
 
-    List<StepObjection> findUncopied(Map<PartitionId, LogSpan> logs, long tolerance) {
+    NotedEnds noteEnds() {
+        if (notedEnds == null) {
+            notedEnds = NotedEnds.observe(
+                    clusters.readConsumption(from).logs(), () -> clusters.readStableOffsets(from), from, context);
+        }
+        return notedEnds;
+    }
+
+    List<StepObjection> findUncopied(Map<PartitionId, LogSpan> logs) {
         if (logs.isEmpty()) {
             return List.of();
         }
         return withoutWaived(
-                MirrorBacklog.findBacklog(
-                                logs, clusters.readCopiedOffsets(from, to), clusters.openLogs(from), tolerance)
+                MirrorBacklog.findBacklog(logs, clusters.readCopiedOffsets(from, to), clusters.openLogs(from))
                         .keySet()
                         .stream()
                         .map(PartitionId::topic)

@@ -91,12 +91,16 @@ final class LiveClusterPair implements ClusterPair {
         return ranges -> {
             Map<PartitionId, LogSpan> stable = new HashMap<>(ranges);
             stable.entrySet()
-                    .removeIf(range -> stableOffsets
-                                    .computeIfAbsent(datacenter, side -> logs.readStableOffsets())
-                                    .getOrDefault(range.getKey(), 0L)
+                    .removeIf(range -> readStableOffsets(datacenter).getOrDefault(range.getKey(), 0L)
                             < range.getValue().end());
             return logs.selectWithoutRecords(stable);
         };
+    }
+
+    @Override
+    public Map<PartitionId, Long> readStableOffsets(String datacenter) {
+        return stableOffsets.computeIfAbsent(
+                datacenter, side -> new LiveTopicLogs(admin(side).useSnapshot()).readStableOffsets());
     }
 
     @Override

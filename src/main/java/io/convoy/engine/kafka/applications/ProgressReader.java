@@ -254,8 +254,7 @@ final class ProgressReader {
         return MirrorBacklog.findBacklog(
                         selectLogs(route.source(), topic),
                         clusters.readCopiedOffsets(route.source(), route.destination()),
-                        clusters.openLogs(route.source()),
-                        0)
+                        clusters.openLogs(route.source()))
                 .isEmpty();
     }
 

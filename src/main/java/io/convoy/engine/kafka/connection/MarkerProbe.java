@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 
 /** Implements {@link LogReader} on a running cluster. All partitions share their fetches. */
@@ -41,7 +42,10 @@ record MarkerProbe(Consumers consumers) implements LogReader {
         int idlePolls = 0;
         while (!unread.isEmpty() && idlePolls < MAX_IDLE_POLLS) {
             Map<TopicPartition, LogSpan> before = new HashMap<>(unread);
-            unread.keySet().removeAll(consumer.poll(POLL_TIMEOUT).partitions());
+            ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL_TIMEOUT);
+            unread.entrySet().removeIf(range -> records.records(range.getKey()).stream()
+                    .limit(1)
+                    .anyMatch(first -> first.offset() < range.getValue().end()));
             new HashMap<>(unread).forEach((partition, range) -> {
                 long position = consumer.position(partition);
                 if (position >= range.end()) {

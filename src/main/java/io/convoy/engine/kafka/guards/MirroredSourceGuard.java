@@ -130,7 +130,7 @@ public final class MirroredSourceGuard implements DeletionGuard {
         Map<PartitionId, LogSpan> logs = new HashMap<>(source.readLogs());
         logs.keySet().removeIf(partition -> losses.isAccepted(partition.topic()));
 
-        Map<PartitionId, Long> backlog = MirrorBacklog.findBacklog(logs, reading::findCopiedOffset, source, 0);
+        Map<PartitionId, Long> backlog = MirrorBacklog.findBacklog(logs, reading::findCopiedOffset, source);
         backlog.keySet()
                 .forEach(
                         partition -> losses.add(partition.topic(), "It holds records that MirrorMaker has not copied"));

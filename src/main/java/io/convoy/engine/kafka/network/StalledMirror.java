@@ -67,8 +67,8 @@ final class StalledMirror {
 
     private static Map<Host, Long> sumOffsetsOfLaggingBrokers(
             TopicAndGroupAdmin source, Function<PartitionId, Optional<Long>> copied, List<Host> hosts) {
-        Set<PartitionId> behind = MirrorBacklog.findBacklog(source.readLogSpans(), copied, source, 0)
-                .keySet();
+        Set<PartitionId> behind =
+                MirrorBacklog.findBacklog(source.readLogSpans(), copied, source).keySet();
         KafkaView view = source.readState();
         Map<Host, Long> sums = new LinkedHashMap<>();
         for (Host host : hosts) {

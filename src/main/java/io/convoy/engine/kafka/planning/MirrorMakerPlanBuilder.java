@@ -40,12 +40,6 @@ public final class MirrorMakerPlanBuilder {
 
     public static final String STRATEGY = "kafka-mirror-maker";
 
-    /**
-     * The number of uncopied records up to which MirrorMaker counts as caught up while producers still write to the
-     * source.
-     */
-    private static final long MAX_LAG_RECORDS = 1_000;
-
     private static final String TIMESTAMP_TYPE = "message.timestamp.type";
     private static final Duration UNKNOWN_SIZE_TIMEOUT = Duration.ofDays(14);
     private static final Duration TRANSLATION_INTERVAL = Duration.ofSeconds(1);
@@ -226,7 +220,7 @@ public final class MirrorMakerPlanBuilder {
                                 "mirror",
                                 "mirror-topics",
                                 "Wait until nearly all records are copied",
-                                new MirrorTopics(source, target, MAX_LAG_RECORDS),
+                                new MirrorTopics(source, target, MirrorTopics.NOTED_ENDS),
                                 workers.estimateCopyTime())
                         .withTimeLimit(
                                 migration.refusedCalls().contains(OptionalCall.LOG_DIRS)
@@ -336,7 +330,7 @@ public final class MirrorMakerPlanBuilder {
                                 "producers",
                                 "still-mirroring",
                                 "Check that MirrorMaker still copies everything",
-                                new MirrorTopics(source, target, MAX_LAG_RECORDS),
+                                new MirrorTopics(source, target, MirrorTopics.NOTED_ENDS),
                                 TwoClusterSteps.CHECK_DURATION)
                         .withTimeLimit(Duration.ofDays(1))
                         .withReason("After the point of no return a part of it that has given up would hold up the last"
@@ -353,7 +347,7 @@ public final class MirrorMakerPlanBuilder {
                                 "producers",
                                 "mirror-before-switch",
                                 "Check that MirrorMaker has kept up",
-                                new MirrorTopics(source, target, MAX_LAG_RECORDS),
+                                new MirrorTopics(source, target, MirrorTopics.NOTED_ENDS),
                                 TwoClusterSteps.CHECK_DURATION)
                         .withTimeLimit(Duration.ofDays(1))
                         .withReason("After the next step, copies to a LogAppendTime topic get the time at"

@@ -56,7 +56,7 @@ interface MirrorCatchUp {
                     .getTopicAdminForSide(context, destination)
                     .mirrorReader(source)
                     .readOffsets();
-            Set<PartitionId> behind = MirrorBacklog.findBacklog(logs, copied::findCopiedOffset, sourceAdmin, 0)
+            Set<PartitionId> behind = MirrorBacklog.findBacklog(logs, copied::findCopiedOffset, sourceAdmin)
                     .keySet();
             return behind.isEmpty()
                     ? Optional.empty()

@@ -30,7 +30,6 @@ import java.util.stream.Stream;
  * </ol>
  */
 public record CopyRepeater(KafkaConnections connections, MirrorRoute route, StepContext context) {
-    private static final long MAX_LAG_RECORDS = 1_000;
 
     /** Returns whether a copy is missing, which the caller must create like that of a new topic. */
     public boolean advance() {
@@ -93,10 +92,9 @@ public record CopyRepeater(KafkaConnections connections, MirrorRoute route, Step
 
     private boolean hasCaughtUp(String topic, MirrorReading reading) {
         return MirrorBacklog.findBacklog(
-                        selectLogs(topic, RecentWrites.excludeFrom(reading.logs(), route.source(), context)),
+                        NotedEnds.observe(reading, route.source(), context).limit(selectLogs(topic, reading.logs())),
                         reading::findCopiedOffset,
-                        reading.source(),
-                        MAX_LAG_RECORDS)
+                        reading.source())
                 .isEmpty();
     }
 

@@ -14,22 +14,19 @@ public final class MirrorBacklog {
     private MirrorBacklog() {}
 
     /**
-     * Returns the number of uncopied offsets in each partition that is more than {@code tolerance} behind.
+     * Returns the number of uncopied offsets in each partition that is behind.
      *
      * @param copiedOffsets returns the offset up to which MirrorMaker has copied a partition
      */
     public static Map<PartitionId, Long> findBacklog(
-            Map<PartitionId, LogSpan> logs,
-            Function<PartitionId, Optional<Long>> copiedOffsets,
-            LogReader source,
-            long tolerance) {
+            Map<PartitionId, LogSpan> logs, Function<PartitionId, Optional<Long>> copiedOffsets, LogReader source) {
         Map<PartitionId, Long> backlog = new TreeMap<>();
         Map<PartitionId, LogSpan> shortTails = new TreeMap<>();
         logs.forEach((partition, log) -> {
             long fromOffset =
                     Math.max(log.start(), copiedOffsets.apply(partition).orElse(0L));
             long lag = log.lagFrom(fromOffset);
-            if (lag > tolerance) {
+            if (lag > 0) {
                 backlog.put(partition, lag);
                 if (lag <= DrainStatus.MAX_MARKER_OFFSETS) {
                     shortTails.put(partition, new LogSpan(fromOffset, log.end()));

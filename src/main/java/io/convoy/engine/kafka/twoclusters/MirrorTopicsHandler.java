@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Waits until MirrorMaker has copied every partition of the source Kafka cluster to within {@code step.behind()}
- * offsets of its end, not counting {@link RecentWrites} unless that is 0, and restarts failed MirrorMaker workers meanwhile.
+ * Waits until MirrorMaker has copied every partition of the source Kafka cluster to its end or, while producers
+ * still write, to its {@link NotedEnds}, and restarts failed MirrorMaker workers meanwhile.
  *
  * <p>The handler also records in the run's notes, which persist between steps, that the destination may now hold data,
  * so that a rollback does not delete it unchecked.
@@ -52,10 +52,11 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
                 MirrorMakerReconciler.mirrorSettingsOf(context.cluster()).prefix());
         Map<PartitionId, LogSpan> logs = reading.logs();
         boolean requiresFullCopy = step.behind() == 0;
-        Map<PartitionId, LogSpan> awaited =
-                requiresFullCopy ? logs : RecentWrites.excludeFrom(logs, step.source(), context);
+        Map<PartitionId, LogSpan> awaited = requiresFullCopy
+                ? logs
+                : NotedEnds.observe(reading, step.source(), context).limit(logs);
         Map<PartitionId, Long> backlog =
-                MirrorBacklog.findBacklog(awaited, reading::findCopiedOffset, reading.source(), step.behind());
+                MirrorBacklog.findBacklog(awaited, reading::findCopiedOffset, reading.source());
         // If the step requires zero lag and has reached it, MirrorMaker has finished and its health no longer matters.
         // Otherwise, records may remain to be copied, so it must be healthy.
         Optional<MirrorMakerReconciler.MirrorProblem> problem =
@@ -83,10 +84,7 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
                 + (history.isBeingCompared(topic) ? " is not proven yet: " : " is incomplete: ") + reason));
         evidence.add("MirrorMaker has copied " + (incomplete.isEmpty() ? "all " : "the other ")
                 + Plurals.format(copiedCount, "partition") + " of " + step.source()
-                + (step.behind() == 0
-                        ? " to their ends"
-                        : " except for " + step.behind() + " records of each at most, and those of about the last "
-                                + RecentWrites.PERIOD.toSeconds() + " s"));
+                + (step.behind() == 0 ? " to their ends" : " up to the end offsets that were noted shortly before"));
         history.describeMissingIds().ifPresent(evidence::add);
         return evidence;
     }

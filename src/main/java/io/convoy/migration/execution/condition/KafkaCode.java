@@ -31,7 +31,7 @@ public enum KafkaCode implements ConditionCode {
             Concern.SCHEDULE,
             Transience.TRANSIENT,
             "Reduce the backlog",
-            "Keep the producers running until the mirror or the consumers have caught up."),
+            "Keep the clients running until the mirror or the consumers have caught up."),
 
     CLIENTS_STOPPED_IN_TRIAL(
             Effect.NEED_PERSON,

@@ -169,7 +169,9 @@ final class TwoClusterStepDescriptions {
                             + code(s.destination())
                             + (s.behind() == 0
                                     ? ", up to the last record."
-                                    : ", except for at most " + s.behind() + " records."),
+                                    : s.behind() == MirrorTopics.NOTED_ENDS
+                                            ? ", up to end offsets that were noted shortly before."
+                                            : ", except for at most " + s.behind() + " records."),
                     s -> "kafka-get-offsets.sh" + bootstrapOption(s.source()) + "; kafka-get-offsets.sh"
                             + bootstrapOption(s.destination()),
                     new ClientImpact("The source brokers send all their data once."),

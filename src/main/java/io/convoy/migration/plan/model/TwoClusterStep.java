@@ -217,9 +217,13 @@ public sealed interface TwoClusterStep extends Step {
     /**
      * Waits until MirrorMaker has copied every partition of the source to the destination.
      *
-     * @param behind the maximum remaining lag in records, or 0 to require a complete copy
+     * @param behind 0 to require a complete copy, or {@link #NOTED_ENDS}. Older plans have a number of records, which now means the same.
      */
     record MirrorTopics(String source, String destination, long behind) implements TwoClusterStep {
+
+        /** The copy must pass end offsets that were noted shortly before. */
+        public static final long NOTED_ENDS = 1;
+
         @Override
         public StepTraits traits() {
             return StepTraits.of(Flag.RELIES_ON_MIRROR, new StepTrait.Throttled(Optional.empty()));

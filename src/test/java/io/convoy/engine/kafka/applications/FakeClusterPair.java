@@ -37,6 +37,7 @@ final class FakeClusterPair implements ClusterPair {
     final List<ProducerTrace> producers = new ArrayList<>();
     final ServiceWorld.ImitatedKafka oldServices = new ServiceWorld.ImitatedKafka(OLD);
     final ServiceWorld.ImitatedKafka newServices = new ServiceWorld.ImitatedKafka(NEW);
+    final Map<PartitionId, Long> openTransactions = new HashMap<>();
     boolean isDestinationDown;
 
     private final Set<String> movedGroups = new HashSet<>();
@@ -136,6 +137,11 @@ final class FakeClusterPair implements ClusterPair {
     @Override
     public LogReader openLogs(String datacenter) {
         return ranges -> Maps.filterValues(ranges, LogSpan::isEmpty).keySet();
+    }
+
+    @Override
+    public Map<PartitionId, Long> readStableOffsets(String datacenter) {
+        return openTransactions;
     }
 
     @Override

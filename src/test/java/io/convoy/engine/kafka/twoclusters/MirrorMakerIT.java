@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.common.base.TestProofs;
+import io.convoy.engine.kafka.applications.BacklogProof;
 import io.convoy.engine.kafka.brokers.AwaitNewClusterHandler;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.MirrorFailure;
@@ -140,10 +141,22 @@ class MirrorMakerIT {
         assertThat(PlanSerializer.toYaml(plan))
                 .contains("ScramLoginModule", "${directory:")
                 .doesNotContain(SecuredListeners.PASSWORD);
+        assertThat(checkStopGate())
+                .as("before the first record is copied")
+                .get()
+                .asString()
+                .contains("order:fresh");
         steps.provisionNodes("start-mirror");
 
         MirrorTopics step = steps.findStep("mirror-topics", MirrorTopics.class);
+        Map<PartitionId, LogSpan> written = side(FROM).readLogSpans();
         rig.completeStep(mirror(), step);
+        MirrorOffsets copied = side(TO).mirrorReader(FROM).readOffsets();
+        assertThat(MirrorBacklog.findBacklog(written, copied::findCopiedOffset, side(FROM)))
+                .isEmpty();
+        await("the gate opens although the witness writes")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> checkStopGate().isEmpty());
 
         for (String topic : TIMESTAMP_SETTINGS.keySet()) {
             assertThat(DeletionScenarios.readTimestamps(DESTINATION, topic, 1))
@@ -399,6 +412,11 @@ class MirrorMakerIT {
                         .toList(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    private static Optional<Outcome> checkStopGate() {
+        return PlanPosition.at(plan, "stop-consumers", Direction.FORWARD, rig.cluster(), rig.notes(), Instant.now())
+                .check(new BacklogProof(rig.connections(), reconciler()));
     }
 
     private static DeletionScenarios scenarios() {
