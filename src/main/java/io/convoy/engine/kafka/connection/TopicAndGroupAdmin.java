@@ -397,6 +397,11 @@ public final class TopicAndGroupAdmin implements LogReader {
         return new MarkerProbe(consumers).selectWithoutRecords(ranges);
     }
 
+    /** Searches the ranges for a limited time, so an empty result proves nothing. */
+    public Optional<RecordOutline> findRecord(Map<PartitionId, LogSpan> ranges, Predicate<RecordOutline> isWanted) {
+        return new RecordSearch(consumers).find(ranges, isWanted);
+    }
+
     private Optional<Uuid> findTopicId(String topic) {
         try {
             return Optional.ofNullable(new ExistingTopics(admin, awaiter)

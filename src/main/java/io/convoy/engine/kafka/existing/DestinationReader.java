@@ -31,7 +31,10 @@ public record DestinationReader(MigrationNodes nodes, TopicAndGroupAdmin destina
     public TwoClusterMigration.DestinationState readState(List<TopicDefinition> sourceTopics) {
         LiveBrokers brokers = destination.readLiveBrokers();
         return new TwoClusterMigration.DestinationState(
-                brokers, findEmptyTopics(sourceTopics, false), findExport(brokers));
+                brokers,
+                findEmptyTopics(sourceTopics, false),
+                findExport(brokers),
+                TenantTopics.of(nodes.cluster(), destination).findRecordSizeLimit());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionState;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.MirrorCodec;
+import io.convoy.engine.kafka.twoclusters.RecordSizeLimit;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
@@ -65,7 +66,9 @@ final class CompressionFindings {
                         + ". If their producers compress, the copies need more disk, bandwidth and time than this plan shows: "
                         + new ByteSize(bytes * EXPANSION)
                         + " at a ratio of " + EXPANSION
-                        + ". They also reach retention.bytes and max.message.bytes earlier.",
+                        + ". They also reach retention.bytes"
+                        + (RecordSizeLimit.find(migration).isPresent() ? "" : " and " + RecordSizeLimit.KEY)
+                        + " earlier.",
                 remedy + " Otherwise size " + migration.destination() + " for the uncompressed records.");
         List<String> limited = partitions.stream()
                 .filter(partition -> mayOutgrowLimit(

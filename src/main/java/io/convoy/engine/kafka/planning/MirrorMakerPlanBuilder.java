@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
+import io.convoy.engine.kafka.twoclusters.RecordSizeLimit;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.inventory.applications.Application;
@@ -27,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Builds the plan of the MirrorMaker strategy. MirrorMaker copies records and offsets to a second cluster, consumers
@@ -122,7 +124,7 @@ public final class MirrorMakerPlanBuilder {
                         "topics",
                         "make-topics",
                         "Create the topics of " + source + " in " + target,
-                        makeTopicsStep(MirrorSettings.timestampPreservingSettings()),
+                        makeTopicsStep(withSizeLimit(MirrorSettings.timestampPreservingSettings())),
                         "MirrorMaker would create them all with the same replication factor, and"
                                 + " producers need the original one. For now they use CreateTime and have no"
                                 + " limits on timestamps, so that copies keep the time of their originals.")
@@ -170,8 +172,14 @@ public final class MirrorMakerPlanBuilder {
                 : new MakeTopics(
                         source,
                         target,
-                        Optional.of(MirrorSettings.timestampPreservingSettings()),
+                        Optional.of(withSizeLimit(MirrorSettings.timestampPreservingSettings())),
                         Optional.of(mirror.prefix()));
+    }
+
+    private Map<String, String> withSizeLimit(Map<String, String> settings) {
+        Map<String, String> all = new TreeMap<>(settings);
+        RecordSizeLimit.find(migration).ifPresent(limit -> all.put(RecordSizeLimit.KEY, limit));
+        return all;
     }
 
     /** A segment expires by its latest timestamp, and MirrorMaker's transaction markers have the time of the copy. */
@@ -358,7 +366,7 @@ public final class MirrorMakerPlanBuilder {
                                 "producers",
                                 "set-timestamp-type",
                                 "Give the topics in " + target + " the timestamp type of " + source,
-                                makeTopicsStep(MirrorSettings.NO_TIMESTAMP_LIMITS),
+                                makeTopicsStep(withSizeLimit(MirrorSettings.NO_TIMESTAMP_LIMITS)),
                                 "Producers rely on it. Topics that were created in " + source
                                         + " meanwhile get their settings too.")
                         .notUndone("The point of no return has been passed."));
@@ -386,7 +394,7 @@ public final class MirrorMakerPlanBuilder {
                         .createTopicsStep(
                                 "producers",
                                 "set-timestamp-limits",
-                                "Give the topics in " + target + " the timestamp limits of " + source,
+                                "Give the topics in " + target + " the timestamp and size limits of " + source,
                                 makeTopicsStep(Map.of()),
                                 "Any earlier, they could have refused a copy. All other settings stay as they are.")
                         .notUndone("The point of no return has been passed."),

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.connection.MirrorFailure;
 import io.convoy.engine.kafka.connection.MirrorStateReader;
 import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.model.MigrationNodes;
+import io.convoy.engine.kafka.twoclusters.MirrorFailureAnalyzer.Diagnosis;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.condition.Effect;
@@ -38,7 +39,7 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps MirrorMaker running while a step depends on it. A dead worker is started again with its original settings, and
- * a worker with a failed connector or task is stopped so that it gets restarted.
+ * a worker with a failed connector or task is stopped so that it gets restarted, unless it would fail in the same way.
  *
  * <p>Workers are started and stopped through the cluster's {@code Provisioner}, which either acts itself or returns an
  * instruction for the operator. A {@code NodeOrder} specifies one worker, and {@code provide} starts that worker unless
@@ -51,7 +52,7 @@ public class MirrorMakerReconciler {
     private static final Duration BACKOFF = Duration.ofMinutes(2);
 
     private final Function<Cluster, Provisioner> provisionerOf;
-    private final Function<Cluster, Optional<MirrorFailure>> failureReader;
+    private final BiFunction<Cluster, Instant, Optional<Diagnosis>> failureReader;
     private final BiFunction<Cluster, String, Optional<String>> settingReader;
     private final BiConsumer<Cluster, Map<String, String>> connectorUpdater;
     private final Duration backoff;
@@ -107,15 +108,18 @@ public class MirrorMakerReconciler {
                     ? new Outcome.Waiting(progress, checkAgainAfter)
                             .addCondition(code.toCondition(detail)
                                     .withEffect(code == KafkaCode.MIRROR_RESTARTING ? Effect.WAIT : Effect.WARN))
-                    : Outcome.NeedsOperator.of(
-                            KafkaCode.MIRROR_WORKERS_AWAITED, progress.detail(), instructions, checkAgainAfter);
+                    : Outcome.NeedsOperator.of(selectOperatorCode(), progress.detail(), instructions, checkAgainAfter);
+        }
+
+        private KafkaCode selectOperatorCode() {
+            return code == KafkaCode.MIRROR_REFUSED ? code : KafkaCode.MIRROR_WORKERS_AWAITED;
         }
 
         /** A gate has no time limit, so every problem but a planned restart asks for the operator. */
         Outcome toGateObstacle(Duration checkAgainAfter) {
             if (!instructions.isEmpty()) {
                 return new Outcome.Blocked(
-                        KafkaCode.MIRROR_WORKERS_AWAITED.toCondition(detail).withRemedy(String.join(" ", instructions)),
+                        selectOperatorCode().toCondition(detail).withRemedy(String.join(" ", instructions)),
                         checkAgainAfter);
             }
             return code == KafkaCode.MIRROR_RESTARTING
@@ -128,7 +132,7 @@ public class MirrorMakerReconciler {
     public MirrorMakerReconciler(ProvisionerSelector provisioners, KafkaConnections connections) {
         this(
                 provisioners::provisionerFor,
-                cluster -> readLatestFailure(cluster, connections),
+                new MirrorFailureAnalyzer(connections)::diagnose,
                 (cluster, key) -> openState(cluster, connections).readConnectorSetting(key),
                 (cluster, values) -> MirrorConnector.update(cluster, values, connections),
                 BACKOFF);
@@ -136,14 +140,14 @@ public class MirrorMakerReconciler {
 
     MirrorMakerReconciler(
             Function<Cluster, Provisioner> provisionerOf,
-            Function<Cluster, Optional<MirrorFailure>> failureReader,
+            BiFunction<Cluster, Instant, Optional<Diagnosis>> failureReader,
             Duration backoff) {
         this(provisionerOf, failureReader, (cluster, key) -> Optional.empty(), (cluster, values) -> {}, backoff);
     }
 
     MirrorMakerReconciler(
             Function<Cluster, Provisioner> provisionerOf,
-            Function<Cluster, Optional<MirrorFailure>> failureReader,
+            BiFunction<Cluster, Instant, Optional<Diagnosis>> failureReader,
             BiFunction<Cluster, String, Optional<String>> settingReader,
             BiConsumer<Cluster, Map<String, String>> connectorUpdater,
             Duration backoff) {
@@ -234,13 +238,21 @@ public class MirrorMakerReconciler {
         workers.forEach(worker -> stoppedWorkers.computeIfAbsent(worker.node(), name -> provisioner.provide(worker)));
         stoppedWorkers.values().removeIf(ProvisionState.Present.class::isInstance);
         if (workers.stream().anyMatch(lastRestart::isStopping) || !stoppedWorkers.isEmpty()) {
-            // A worker has stopped, so the operator must not be asked to stop it again.
-            lastRestarts.put(cluster.name(), new LastRestart(lastRestart.at(), unfinishedStops));
+            // A worker has stopped, so the operator must not be asked to stop it again. A failure during its shutdown
+            // is an old one.
+            lastRestarts.put(
+                    cluster.name(),
+                    new LastRestart(lastRestart.stops().isEmpty() ? lastRestart.at() : now, unfinishedStops));
         }
         if (stoppedWorkers.isEmpty()) {
-            return failureReader
-                    .apply(cluster)
-                    .map(failure -> restartIfDue(failure, cluster, findFailedWorkers(failure, workers), now));
+            return failureReader.apply(cluster, now).map(diagnosis -> diagnosis
+                    .remedy()
+                    .map(remedy -> new MirrorProblem(
+                            KafkaCode.MIRROR_REFUSED,
+                            diagnosis.describe(),
+                            List.of(remedy + " Convoy then restarts MirrorMaker.")))
+                    .orElseGet(() ->
+                            restartIfDue(diagnosis, cluster, findFailedWorkers(diagnosis.failure(), workers), now)));
         }
         String detail = stoppedWorkers.entrySet().stream()
                 .map(worker -> "MirrorMaker " + worker.getKey() + " is not running" + describeRemedy(worker.getValue()))
@@ -275,10 +287,6 @@ public class MirrorMakerReconciler {
         return matchingWorkers.isEmpty() ? workers : matchingWorkers;
     }
 
-    static Optional<MirrorFailure> readLatestFailure(Cluster cluster, KafkaConnections connections) {
-        return openState(cluster, connections).findLatestFailure();
-    }
-
     private static MirrorStateReader openState(Cluster cluster, KafkaConnections connections) {
         TwoClusterMigration migration = toMigration(cluster);
         return connections
@@ -298,15 +306,15 @@ public class MirrorMakerReconciler {
      * Stops the failed workers if the backoff since the last restart has passed, and describes the failure. A later
      * call of {@code reconcile} starts them again.
      */
-    private MirrorProblem restartIfDue(MirrorFailure failure, Cluster cluster, List<NodeOrder> workers, Instant now) {
+    private MirrorProblem restartIfDue(Diagnosis diagnosis, Cluster cluster, List<NodeOrder> workers, Instant now) {
         LastRestart lastRestart = lastRestarts.getOrDefault(cluster.name(), LastRestart.NONE);
-        boolean isNewFailure = !failure.failedAt().isBefore(lastRestart.at());
+        boolean isNewFailure = !diagnosis.failure().failedAt().isBefore(lastRestart.at());
         if (!now.isBefore(
                 lastRestart.at().plus(isNewFailure ? backoff : backoff.multipliedBy(STALE_FAILURE_BACKOFF_FACTOR)))) {
             lastRestart = new LastRestart(now, stopWorkers(provisionerOf.apply(cluster), workers));
             lastRestarts.put(cluster.name(), lastRestart);
         }
-        String detail = "MirrorMaker's " + failure.task() + " has failed: " + failure.reason()
+        String detail = diagnosis.describe()
                 + ". Convoy restarts MirrorMaker every " + DurationText.format(backoff) + " until it works"
                 + lastRestart.stops().values().stream()
                         .map(MirrorMakerReconciler::describeProvisionState)

@@ -265,9 +265,7 @@ public record MirrorSettings(TwoClusterMigration migration) {
                 MirrorCodec.findChosen(migration.nodes())
                         .orElse(MirrorCodec.NONE)
                         .name());
-        // max.request.size can be this high because brokers accept requests of up to 100 MiB, and each topic still
-        // enforces its own record size limit.
-        properties.put(producerPrefix + "max.request.size", MEBIBYTE * 96 + "");
+        properties.put(producerPrefix + "max.request.size", String.valueOf(RecordSizeLimit.MAX_BYTES));
         properties.put(producerPrefix + "buffer.memory", MEBIBYTE * 128 + "");
         // Records and their source offsets are written in one transaction, so a worker's crash causes no duplicates.
         // Transactions are committed at an interval, because with one per fetch the offset records would soon outnumber

@@ -184,8 +184,10 @@ final class SettingAlignment {
         if (isReleased.test(topic)) {
             return extent == Extent.STEP
                     && step.prefix().isEmpty()
-                    && valueOf(topic, key)
-                            .equals(MirrorSettings.timestampPreservingSettings().get(key));
+                    && (valueOf(topic, key)
+                                    .equals(MirrorSettings.timestampPreservingSettings()
+                                            .get(key))
+                            || RecordSizeLimit.isLifted(key, valueOf(topic, key)));
         }
         return extent == Extent.STEP
                 || (step.forCopies().isPresent() && MirrorSettings.isSynchronised(key))

@@ -79,6 +79,24 @@ public record TenantTopics(
                 .toList();
     }
 
+    /** Tries the lifted limits on one of MirrorMaker's own topics, because the others may exist. The inventory's value is never lifted. */
+    public Optional<String> findRecordSizeLimit() {
+        if (target().topicSettings().containsKey(RecordSizeLimit.KEY)) {
+            return Optional.empty();
+        }
+        TopicDefinition own = listMirrorTopics().findFirst().orElseThrow();
+        int brokerCount = brokerCounter.applyAsInt(List.of(own));
+        return RecordSizeLimit.LIFTED_VALUES.stream()
+                .filter(limit -> destination
+                        .validateTopics(List.of(applyTargetOptions(
+                                new TopicDefinition(
+                                        own.name(), 1, own.replicationFactor(), Map.of(RecordSizeLimit.KEY, limit)),
+                                brokerCount)))
+                        .refusals()
+                        .isEmpty())
+                .findFirst();
+    }
+
     private Stream<TopicDefinition> listMirrorTopics() {
         Map<String, String> compacted = Map.of("cleanup.policy", "compact");
         Map<String, String> offsets = new TreeMap<>(MirrorSettings.OFFSET_COMPACTION);

@@ -47,7 +47,12 @@ record TopicDiff(
                 desiredTopics.add(new TopicDefinition(
                         topic.name(), topic.partitions(), topic.replicationFactor(), new TreeMap<>(settings)));
             }
-            settings.putAll(overrides);
+            overrides.forEach((key, value) -> settings.merge(
+                    key,
+                    value,
+                    key.equals(RecordSizeLimit.KEY)
+                            ? RecordSizeLimit::selectHigher
+                            : (original, override) -> override));
             desiredTopics.add(new TopicDefinition(
                     step.prefix().orElse("") + topic.name(), topic.partitions(), topic.replicationFactor(), settings));
         }

@@ -51,9 +51,13 @@ public record TwoClusterMigration(
      *
      * @param emptyTopics the ids, by name, of the unused topics that the move can fill
      * @param export present if the cluster's owner must grant the clients their rights
+     * @param recordSizeLimit the highest {@link RecordSizeLimit} that it allows
      */
     public record DestinationState(
-            LiveBrokers brokers, Map<String, String> emptyTopics, Optional<TwoClusterStep.CopyAccess.Export> export) {}
+            LiveBrokers brokers,
+            Map<String, String> emptyTopics,
+            Optional<TwoClusterStep.CopyAccess.Export> export,
+            Optional<String> recordSizeLimit) {}
 
     /**
      * A snapshot of the source cluster.

@@ -99,6 +99,12 @@ public enum KafkaCode implements ConditionCode {
             "Check the missing records",
             "Keep the old cluster, and move no consumers of these topics. Follow the step's message."),
 
+    MIRROR_REFUSED(
+            Effect.NEED_PERSON,
+            Concern.CLIENTS_AND_DATA,
+            "Let the destination accept the copy",
+            "Change the named topic's setting or right. Convoy then restarts MirrorMaker."),
+
     MIRROR_RESTARTING(
             Effect.WAIT,
             Concern.SCHEDULE,

@@ -138,6 +138,11 @@ class CutoverPollBenchmark implements ClusterPair {
     }
 
     @Override
+    public Map<PartitionId, Long> readStableOffsets(String datacenter) {
+        return Map.of();
+    }
+
+    @Override
     public Function<PartitionId, Optional<Long>> readCopiedOffsets(String source, String destination) {
         return partition -> Optional.of(copiedOffset);
     }

@@ -118,7 +118,7 @@ record GateScenarios(KafkaRig rig, ChangePlan plan) {
         assertThat(evidence)
                 .anyMatch(line -> line.contains(recreatedTopic + " is incomplete: It was deleted and created again"))
                 .anyMatch(line -> line.contains(truncatedTopic + " is incomplete") && line.contains("left the source"))
-                .contains("MirrorMaker has copied the other 10 partitions of dc_from to their ends");
+                .contains("MirrorMaker has copied the other 11 partitions of dc_from to their ends");
         awaitObjections("switch-producers", proof, objections);
         DeletionGuard guard =
                 new MirroredSourceGuard(rig.connections(), new ProvisionerSelector(TestLab::provisioner), reconciler);

@@ -84,6 +84,8 @@ class MirrorMakerIT {
     private static final String TO = "dc_to";
     private static final int HANDLED = 15;
     private static final String LARGE = "scans.replica";
+    private static final String COMPRESSED = "zipped";
+    private static final int COMPRESSED_RECORD_BYTES = 1_500_000;
 
     private static final Map<String, Map<String, String>> TIMESTAMP_SETTINGS = Map.of(
             "stamped", Map.of("message.timestamp.type", "LogAppendTime"),
@@ -106,6 +108,9 @@ class MirrorMakerIT {
         KafkaClusterPair.createTopic(LARGE, 1, Map.of("max.message.bytes", "8000000"));
         sendLarge();
         commit("connect-sink", LARGE, 1);
+        KafkaClusterPair.createTopic(COMPRESSED, 1, Map.of());
+        sendCompressed();
+        commit(COMPRESSED, COMPRESSED, 0);
         for (String topic : TIMESTAMP_SETTINGS.keySet()) {
             KafkaClusterPair.createTopic(topic, 1, Map.of());
             DeletionScenarios.produceRecord(topic);
@@ -217,7 +222,7 @@ class MirrorMakerIT {
 
     @Test
     @Order(4)
-    void aTaskThatFailsInARunningWorkerIsReportedAndRestarted() throws Exception {
+    void aRefusedRecordIsNamedAndItsWorkerRestartedOnlyWhenItFits() throws Exception {
         sendRecordThatTheDestinationRefuses();
         MirrorTopics step = steps.findStep("still-mirroring", MirrorTopics.class);
 
@@ -225,7 +230,12 @@ class MirrorMakerIT {
                 .pollInterval(Duration.ofSeconds(1))
                 .until(MirrorMakerIT::findFailureOrProvokeItAgain, Optional::isPresent);
         assertThat(failure.orElseThrow().worker()).matches("127.22.2.[12]:8083.*");
-        rig.pollUntil(mirror(), step, reportsProgress("RecordTooLargeException"));
+        assertThat(rig.pollUntil(mirror(), step, Outcome.NeedsOperator.class::isInstance)
+                        .toString())
+                .contains("RecordTooLargeException", "max.message.bytes of " + LARGE);
+        assertThat(side(TO).mirrorReader(FROM).findLatestFailure())
+                .as("no restart has cleared it")
+                .isPresent();
 
         side(FROM).configureTopics(Map.of(LARGE, Map.of("retention.ms", "86400000")), TestProofs.EVERYTHING);
         PlanPosition at =
@@ -238,7 +248,7 @@ class MirrorMakerIT {
 
         assertThat(destinationSettings(LARGE))
                 .as("neither Convoy nor the restarted worker lowers the retention")
-                .containsEntry("max.message.bytes", "8000000")
+                .containsEntry(RecordSizeLimit.KEY, String.valueOf(RecordSizeLimit.MAX_BYTES))
                 .containsEntry("retention.ms", "604800000");
         assertThat(side(TO).mirrorReader(FROM).readConnectorSetting(MirrorSettings.SETTINGS_SYNC))
                 .contains("false");
@@ -310,7 +320,7 @@ class MirrorMakerIT {
         rig.completeStep(new AwaitQuietHandler(rig.connections()), new AwaitQuiet(FROM, Duration.ofSeconds(3)));
 
         assertThat(rig.completeStep(mirror(), steps.findStep("mirror-last-records", MirrorTopics.class)))
-                .containsExactly("MirrorMaker has copied all 12 partitions of dc_from to their ends");
+                .containsExactly("MirrorMaker has copied all 13 partitions of dc_from to their ends");
 
         rig.completeStep(
                 new AwaitWritesHandler(rig.connections()), steps.findStep("arriving-dc_to", AwaitWrites.class));
@@ -320,6 +330,10 @@ class MirrorMakerIT {
         assertThat(destinationSettings("fresh"))
                 .containsEntry("message.timestamp.before.max.ms", "1000")
                 .containsEntry("retention.ms", "-1");
+        assertThat(destinationSettings(COMPRESSED)).containsEntry(RecordSizeLimit.KEY, "1048588");
+        assertThat(new TextRecords(DESTINATION).readWithDefaults(COMPRESSED, COMPRESSED, 1))
+                .extracting(String::length)
+                .containsOnly(COMPRESSED_RECORD_BYTES);
         assertThat(scenarios().listLossesOfMirrorRollback()).containsExactly("topic:" + PairWitness.TOPIC);
         new ExactOffsetScenarios(rig).keepOldOffsetsInRollback(groups());
     }
@@ -442,9 +456,7 @@ class MirrorMakerIT {
     private static MirrorMakerReconciler reconciler() {
         LabProvisioner provisioner = TestLab.provisioner();
         return new MirrorMakerReconciler(
-                any -> provisioner,
-                cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.connections()),
-                Duration.ofSeconds(20));
+                any -> provisioner, new MirrorFailureAnalyzer(rig.connections())::diagnose, Duration.ofSeconds(20));
     }
 
     private static LabNode node() {
@@ -474,15 +486,29 @@ class MirrorMakerIT {
         }
     }
 
+    /** Sends a record that fits the default limit only while it is compressed. */
+    private static void sendCompressed() throws Exception {
+        send(COMPRESSED, new byte[COMPRESSED_RECORD_BYTES], "gzip");
+    }
+
     /** Sends a large record that cannot be compressed. */
     private static void sendLarge() throws Exception {
         byte[] value = new byte[3_000_000];
         new Random(3).nextBytes(value);
-        Map<String, Object> settings =
-                Map.of("bootstrap.servers", SOURCE.bootstrapServers(), "max.request.size", 8_000_000);
+        send(LARGE, value, "none");
+    }
+
+    private static void send(String topic, byte[] value, String codec) throws Exception {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                SOURCE.bootstrapServers(),
+                "max.request.size",
+                8_000_000,
+                "compression.type",
+                codec);
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            producer.send(new ProducerRecord<>(LARGE, 0, null, value)).get();
+            producer.send(new ProducerRecord<>(topic, 0, null, value)).get();
         }
     }
 

@@ -69,11 +69,11 @@ class MirrorMakerReconcilerTest {
     void aWorkerWithAFailedTaskIsRestartedOnceWithinItsStartupTime() {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
         MirrorFailure failure =
-                new MirrorFailure("MirrorSourceConnector-0", "", "RecordTooLargeException: too large", NOW);
+                new MirrorFailure("MirrorSourceConnector-0", "", "ProducerFencedException: fenced", NOW);
         MirrorMakerReconciler reconciler = newReconciler(recorder, Optional.of(failure));
 
         assertThat(reconciler.reconcile(cluster, NOW).map(MirrorMakerReconciler.MirrorProblem::detail))
-                .contains("MirrorMaker's MirrorSourceConnector-0 has failed: RecordTooLargeException: too large."
+                .contains("MirrorMaker's MirrorSourceConnector-0 has failed: ProducerFencedException: fenced."
                         + " Convoy restarts MirrorMaker every 2 min until it works");
         reconciler.reconcile(cluster, NOW.plusSeconds(119));
         assertThat(recorder.stopped).hasSize(1);
@@ -119,6 +119,20 @@ class MirrorMakerReconcilerTest {
     }
 
     @Test
+    void aFailureDuringTheShutdownDoesNotStopTheStartingWorker() {
+        Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"), 1);
+        MirrorMakerReconciler reconciler =
+                newReconciler(recorder, Optional.of(new MirrorFailure("task", "", "fenced", NOW.plusSeconds(1))));
+        reconciler.reconcile(cluster, NOW);
+        reconciler.reconcile(cluster, NOW.plusSeconds(30));
+        recorder.stopped.clear();
+
+        reconciler.reconcile(cluster, NOW.plusSeconds(300));
+
+        assertThat(recorder.stopped).isEmpty();
+    }
+
+    @Test
     void onlyTheFailedWorkerIsRestarted() {
         Cluster shared = KafkaRig.withMirrorWorkers((KafkaCluster) cluster, 3);
         String second = MirrorMakerReconciler.mirrorSettingsOf(shared)
@@ -158,7 +172,7 @@ class MirrorMakerReconcilerTest {
                 .context();
         Function<String, MirrorMakerReconciler> withSync = value -> new MirrorMakerReconciler(
                 any -> recorder,
-                any -> Optional.empty(),
+                (any, now) -> Optional.empty(),
                 (any, key) -> Optional.of(value),
                 (any, values) -> {},
                 Duration.ZERO);
@@ -197,7 +211,11 @@ class MirrorMakerReconcilerTest {
     }
 
     private static MirrorMakerReconciler newReconciler(Recorder recorder, Optional<MirrorFailure> failure) {
-        return new MirrorMakerReconciler(any -> recorder, any -> failure, Duration.ofMinutes(2));
+        return new MirrorMakerReconciler(
+                any -> recorder,
+                (any, now) -> failure.map(
+                        found -> new MirrorFailureAnalyzer.Diagnosis(found, Optional.empty(), Optional.empty())),
+                Duration.ofMinutes(2));
     }
 
     private record Recorder(ProvisionState state, int unfinishedStops, List<NodeOrder> orders, List<NodeOrder> stopped)

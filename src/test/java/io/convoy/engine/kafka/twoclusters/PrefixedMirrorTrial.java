@@ -132,9 +132,7 @@ class PrefixedMirrorTrial {
     private static MirrorMakerReconciler reconciler() {
         LabProvisioner provisioner = TestLab.provisioner();
         return new MirrorMakerReconciler(
-                any -> provisioner,
-                cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.connections()),
-                Duration.ofSeconds(20));
+                any -> provisioner, new MirrorFailureAnalyzer(rig.connections())::diagnose, Duration.ofSeconds(20));
     }
 
     private static void send() {

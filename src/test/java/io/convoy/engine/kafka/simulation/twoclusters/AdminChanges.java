@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
 import io.convoy.engine.kafka.connection.AdminResults;
+import io.convoy.engine.kafka.twoclusters.RecordSizeLimit;
 import io.convoy.engine.kafka.twoclusters.TenantAcls;
 import java.util.Arrays;
 import java.util.Collection;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.protocol.Errors;
@@ -78,6 +80,9 @@ record AdminChanges(RecordCluster cluster, ClusterLink link) {
     private TopicMetadataAndConfig createTopic(NewTopic topic, boolean isTrial) {
         if (cluster.topics.containsKey(topic.name())) {
             throw new TopicExistsException(topic.name());
+        }
+        if (Long.parseLong(topic.configs().getOrDefault(RecordSizeLimit.KEY, "0")) > cluster.largestNewSizeLimit) {
+            throw new PolicyViolationException(RecordSizeLimit.KEY);
         }
         // KRaft also places replicas on fenced brokers.
         if (topic.replicationFactor() > cluster.brokers.size()) {

@@ -52,6 +52,7 @@ final class Client {
     boolean isCache;
 
     boolean isTransactional;
+    int nextRecordBytes;
 
     /** Whether its owner has copied {@code auto.offset.reset=earliest} into its settings for the destination. */
     boolean resetsToEarliest;

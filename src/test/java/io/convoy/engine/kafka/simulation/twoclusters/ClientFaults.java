@@ -62,6 +62,9 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
         return List.of(
                 Fault.of("keep-defaults", chosen -> estate.clients.forEach(client -> client.keepsDefaults = true)),
                 Fault.of(
+                        "huge-record",
+                        chosen -> estate.findClient("gateway").orElseThrow().nextRecordBytes = 20_000_000),
+                Fault.of(
                         "make-super-user",
                         chosen -> estate.findClient(chosen.text(CLIENT)).orElseThrow().isSuperUser = true,
                         CLIENT),

@@ -61,6 +61,7 @@ final class Estate {
                 Authorizer.createAcl(ANALYST, AclPermissionType.DENY, AclOperation.READ, "p*")));
         if (options.isIntoExisting()) {
             addBrokers(destination, MoveOptions.DESTINATION_SUBNET);
+            destination.largestNewSizeLimit = 8 << 20;
             destination.createTopic(OTHER_TENANT, 1, options.brokers(), Map.of());
             destination.getOrCreateGroup(OTHER_TENANT).assignment =
                     Optional.of(Set.of(new TopicPartition(OTHER_TENANT, 0)));

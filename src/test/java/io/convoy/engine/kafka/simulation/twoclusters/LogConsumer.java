@@ -106,7 +106,7 @@ final class LogConsumer implements Stubs.Behavior {
                 payload.timestamp(),
                 TimestampType.CREATE_TIME,
                 -1,
-                -1,
+                payload.countBytes(),
                 payload.key().getBytes(StandardCharsets.ISO_8859_1),
                 value == null ? null : value.getBytes(StandardCharsets.ISO_8859_1),
                 new RecordHeaders(),

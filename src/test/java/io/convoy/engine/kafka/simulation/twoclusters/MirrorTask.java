@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.simulation.twoclusters;
 import static java.util.Objects.requireNonNull;
 
 import io.convoy.common.base.Json;
+import io.convoy.engine.kafka.twoclusters.RecordSizeLimit;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,6 +46,8 @@ final class MirrorTask {
     private Predicate<String> isSelected = topic -> false;
     private long configsEnd;
 
+    boolean hasFailed;
+
     MirrorTask(RecordCluster source, RecordCluster destination, Map<String, String> properties) {
         this.source = source;
         this.destination = destination;
@@ -74,15 +77,20 @@ final class MirrorTask {
                                                 .getOrDefault(alias + "->" + destination + ".topics.exclude", "")
                                                 .replace("\\", "\\\\"),
                                         syncsSettings())));
-        reportState("RUNNING");
+        reportState("RUNNING", "");
     }
 
-    void reportState(String state) {
+    void fail(String exception) {
+        reportState("FAILED", exception);
+        hasFailed = true;
+    }
+
+    private void reportState(String state, String trace) {
         store(
                 "status",
                 Payload.of(
                         "status-task-MirrorSourceConnector-0",
-                        "{\"state\":\"" + state + "\",\"trace\":\"ProducerFencedException\"}"));
+                        "{\"state\":\"" + state + "\",\"trace\":\"" + trace + "\"}"));
     }
 
     /** Copies one batch of each partition, and returns whether there was any. One that will abort is left open. */
@@ -168,8 +176,13 @@ final class MirrorTask {
         long position = positions.computeIfAbsent(log.id, this::loadPosition);
         long from = log.isInRange(position) ? position : log.start;
         long to = Math.max(from, Math.min(from + OFFSETS_PER_BATCH, log.findLimit(isolation)));
-        positions.put(log.id, to);
         List<RecordLog.Entry> batch = log.read(from, to, isolation);
+        if (batch.stream()
+                .anyMatch(entry -> entry.payload().countBytes() > copy.topic.getNumber(RecordSizeLimit.KEY))) {
+            fail("RecordTooLargeException");
+            return false;
+        }
+        positions.put(log.id, to);
         for (int index = 0; index < batch.size(); index++) {
             RecordLog.Entry entry = batch.get(index);
             if (index % MAX_OFFSETS_BETWEEN_SYNCS == 0 || index == batch.size() - 1) {

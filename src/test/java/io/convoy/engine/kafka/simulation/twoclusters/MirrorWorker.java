@@ -20,7 +20,7 @@ final class MirrorWorker {
 
     private @Nullable Machine machine;
     private @Nullable MirrorTask task;
-    private boolean hasFailed;
+
     private boolean isCopyScheduled;
 
     MirrorWorker(RecordCluster source, RecordCluster destination, Duration lag) {
@@ -33,7 +33,7 @@ final class MirrorWorker {
     void startOn(Machine started) {
         machine = started;
         task = null;
-        hasFailed = false;
+
         VirtualTime.after(Machines.STARTUP_TIME, this::copy);
     }
 
@@ -65,9 +65,8 @@ final class MirrorWorker {
     /** Fails the task until the worker is restarted. */
     void failTask() {
         if (task != null && canCopy()) {
-            task.reportState("FAILED");
             abortBatch();
-            hasFailed = true;
+            task.fail("ProducerFencedException");
         }
     }
 
@@ -92,7 +91,7 @@ final class MirrorWorker {
     private boolean canCopy() {
         return machine != null
                 && machine.isRunning()
-                && !hasFailed
+                && (task == null || !task.hasFailed)
                 && cutFromSource.isOver()
                 && source.isAvailable()
                 && destination.isAvailable();

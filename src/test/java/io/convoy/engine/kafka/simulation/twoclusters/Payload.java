@@ -21,6 +21,10 @@ record Payload(
         return new Payload(key, value, VirtualTime.currentTimeMillis(), UNCOMPRESSED, null);
     }
 
+    int countBytes() {
+        return write == null ? 0 : write.bytes;
+    }
+
     Payload compressWith(String otherCodec) {
         return new Payload(key, value, timestamp, otherCodec, write);
     }

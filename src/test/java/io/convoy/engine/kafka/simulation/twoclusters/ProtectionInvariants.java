@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.simulation.twoclusters;
 
+import io.convoy.engine.kafka.twoclusters.RecordSizeLimit;
 import io.convoy.simulation.search.Invariant;
 import java.util.HashSet;
 import java.util.List;
@@ -88,6 +89,9 @@ final class ProtectionInvariants {
                     original.name
                             + " lacks its replicas, its cleanup policy or its clients' rights in the destination");
         }
+        require(
+                copy.getNumber(RecordSizeLimit.KEY) == original.getNumber(RecordSizeLimit.KEY),
+                original.name + " has not got its size limit back");
     }
 
     private Optional<Access> findAccessBeyond(Set<Access> allowed) {

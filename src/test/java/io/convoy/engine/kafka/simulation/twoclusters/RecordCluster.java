@@ -36,6 +36,9 @@ final class RecordCluster {
     /** Runs before each request and fetch of Convoy. */
     Runnable beforeCall = () -> {};
 
+    /** The highest {@code max.message.bytes} that its policy allows in a new topic. */
+    int largestNewSizeLimit = Integer.MAX_VALUE;
+
     ImitatedService service = ImitatedService.NONE;
     String clusterId;
 

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.simulation.twoclusters;
 
 import com.google.common.base.Splitter;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
+import io.convoy.engine.kafka.twoclusters.RecordSizeLimit;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
@@ -32,6 +33,7 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
             return true;
         }
         boolean hasActed = stopUndeclaredWriters(message);
+        hasActed |= raiseSizeLimit(message);
         if (message.contains("If producers were moved to " + estate.destination + " after the backup")) {
             estate.clients.forEach(client -> client.startProducers(estate.source, topic -> true));
             convoy.get(Trace.class).record("the operator moves the producers back");
@@ -48,6 +50,18 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
             convoy.wakeUp();
         }
         return hasActed;
+    }
+
+    private boolean raiseSizeLimit(String message) {
+        Matcher advice = Pattern.compile("Raise max.message.bytes of (\\S+) to at least ([0-9]+)")
+                .matcher(message);
+        if (!advice.find()) {
+            return false;
+        }
+        convoy.get(Trace.class).record("the operator follows: " + advice.group());
+        List.of(estate.source, estate.destination)
+                .forEach(side -> side.getTopic(advice.group(1)).overrides.put(RecordSizeLimit.KEY, advice.group(2)));
+        return true;
     }
 
     private List<StepObjection> listObjections() {

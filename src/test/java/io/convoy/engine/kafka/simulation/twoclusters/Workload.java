@@ -23,6 +23,7 @@ final class Workload {
 
     private static final Duration TRANSACTION_TIME = Duration.ofSeconds(2);
     private static final int INITIAL_RECORDS = 20;
+    private static final int FIRST_RECORD_BYTES = 1_500_000;
     private static final int KEYS = 24;
     private static final Duration LONGEST_ADVANCE = Duration.ofSeconds(45);
     private static final int CALLS_PER_INTERLEAVING = 8;
@@ -45,6 +46,7 @@ final class Workload {
         this.invariants = invariants;
         this.library = estate.options.library();
         this.random = random;
+        estate.clients.forEach(client -> client.nextRecordBytes = FIRST_RECORD_BYTES);
         estate.clients.forEach(client -> write(client, INITIAL_RECORDS));
         estate.source.endTransactions();
         estate.clients.forEach(this::read);
@@ -111,6 +113,8 @@ final class Workload {
                     log.topic.isCompacted() && random.nextInt(3) == 0,
                     writer,
                     cluster);
+            write.bytes = client.nextRecordBytes;
+            client.nextRecordBytes = 0;
             estate.writes.add(write);
             client.workedIn.add(cluster);
             if (client.isTransactional) {

@@ -21,6 +21,9 @@ final class Write {
 
     boolean wasCopied;
 
+    /** The size without compression. With it, every record fits the source. */
+    int bytes;
+
     Write(int id, TopicPartition partition, String key, boolean isTombstone, String writer, RecordCluster cluster) {
         this.id = id;
         this.partition = partition;
