@@ -176,8 +176,8 @@ class MirroredApplicationsTest {
     void aWriterOfASharedDeadLetterTopicWaitsOnlyForTheRecordsUpToItsStop() {
         clusters.createTopic("dlq", "delete");
         rig.declare("shop, writes: [orders, dlq]", MAIL, "till, writes: [dlq]");
-        rig.beforePoll = () -> clusters.write(OLD, "dlq", 1);
         rig.answer("till", "STOP");
+        rig.beforePoll = () -> clusters.write(OLD, "dlq", 1);
         assertThat(rig.objections()).containsExactly("order:dlq");
 
         clusters.copyAll();
@@ -215,11 +215,11 @@ class MirroredApplicationsTest {
     @Test
     void aStreamsApplicationWaitsForThePointOfNoReturnAndItsChangelogAndThenCannotGoBack() {
         clusters.createTopic("mail-totals-changelog", "compact");
-        clusters.write(OLD, "mail-totals-changelog", 3);
         rig.scope = Scope.READERS;
         assertThat(rig.questions()).isEmpty();
         rig.scope = Scope.ALL;
         rig.answer("mail", "STOP");
+        clusters.write(OLD, "mail-totals-changelog", 3);
         clusters.leave(OLD, "mail");
         assertThat(rig.objections()).containsExactly("order:mail-totals-changelog");
 
