@@ -10,6 +10,7 @@ import io.convoy.program.scheduling.state.MigrationStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One cluster's migration as shown to the customer whose applications use the cluster. No field may mention another
@@ -41,6 +42,8 @@ public record CustomerCluster(
         boolean rehearsal,
         boolean tentative,
         List<String> settings) {
+
+    static final String ANSWER_AWAITED = "Waiting for your answer";
 
     public CustomerCluster {
         movesTo = List.copyOf(movesTo);
@@ -76,8 +79,7 @@ public record CustomerCluster(
                 cluster.name(),
                 product + " " + cluster.version(),
                 state,
-                (isRehearsal ? "Rehearsal: " : "")
-                        + (question.isPresent() ? "Waiting for your answer" : describe(state)),
+                (isRehearsal ? "Rehearsal: " : "") + (question.isPresent() ? ANSWER_AWAITED : describe(state)),
                 cluster.target().stream()
                         .flatMap(target -> target.datacenters().stream())
                         .map(MigrationTarget.TargetDatacenter::datacenter)
@@ -99,11 +101,28 @@ public record CustomerCluster(
 
     /** Leaves out the requests to the whole cluster. The owner of an application must wait for its own question. */
     public CustomerCluster withoutRequests() {
+        return withTasks(
+                describe(migrationState), tasks.stream().filter(task -> task.timing() != CustomerTask.TaskTiming.NOW));
+    }
+
+    /** Puts first what the reader's own applications are asked, in place of the advice to wait for the switch. */
+    public CustomerCluster withOwnTasks(OwnerTasks own) {
+        return own.findStatus()
+                .filter(found -> !own.listTasks().isEmpty() || !hasTaskDueNow())
+                .map(found -> withTasks(
+                        found,
+                        Stream.concat(
+                                own.listTasks().stream(),
+                                tasks.stream().filter(task -> task.timing() != CustomerTask.TaskTiming.AT_SWITCH))))
+                .orElse(this);
+    }
+
+    private CustomerCluster withTasks(String newStatus, Stream<CustomerTask> newTasks) {
         return new CustomerCluster(
                 cluster,
                 software,
                 migrationState,
-                (rehearsal ? "Rehearsal: " : "") + describe(migrationState),
+                (rehearsal ? "Rehearsal: " : "") + newStatus,
                 movesTo,
                 start,
                 cutover,
@@ -111,9 +130,7 @@ public record CustomerCluster(
                 noReturn,
                 end,
                 daysLate,
-                tasks.stream()
-                        .filter(task -> task.timing() != CustomerTask.TaskTiming.NOW)
-                        .toList(),
+                newTasks.toList(),
                 rehearsal,
                 tentative,
                 settings);

@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 public class CustomerClusterService {
 
     /** Sorts clusters with a task that is due now first and migrated clusters last, and otherwise by start time. */
-    private static final Comparator<CustomerCluster> ORDER = Comparator.comparing(
+    public static final Comparator<CustomerCluster> ORDER = Comparator.comparing(
                     (CustomerCluster cluster) -> !cluster.hasTaskDueNow())
             .thenComparing(cluster -> cluster.migrationState() == MigrationState.MOVED)
             .thenComparing(cluster -> cluster.start().orElse(Instant.MAX))

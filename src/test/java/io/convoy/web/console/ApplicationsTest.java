@@ -103,11 +103,17 @@ class ApplicationsTest {
         owner.get().get(API + "/applications/cutovers").then().body("items.application", contains("billing"));
         owner.get().get(API + run + "/applications").then().body("items.application", contains("billing"));
         owner.get().get(API + run).then().statusCode(404);
+        owner.get()
+                .get(API + "/my-clusters")
+                .then()
+                .body("items.status", contains(endsWith("Waiting for your answer")))
+                .body("items[0].tasks.title", contains(endsWith("answer for billing")));
         answer(owner.get(), "rival", Map.of()).then().statusCode(403);
         answer(owner.get(), "unclaimed", Map.of()).then().statusCode(403);
         answer(owner.get(), "billing", Map.of("answer", "maybe")).then().statusCode(422);
         answer(owner.get(), "billing", Map.of()).then().statusCode(200).body("state", equalTo("ANSWERED"));
         awaitBoard("state", "ACCEPTED", "ASKED", "ASKED");
+        owner.get().get(API + "/my-clusters").then().body("items[0].tasks.size()", equalTo(0));
 
         String session = TokensForTests.openSession(token);
         FormPage.request()
