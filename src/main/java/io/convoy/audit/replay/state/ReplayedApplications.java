@@ -10,7 +10,7 @@ public final class ReplayedApplications {
 
     private final Map<String, String> latestQuestions = new HashMap<>();
 
-    /** The entry that asked each application, or sent it back, until the application is proven or accepted. */
+    /** The entry that asked each application, or sent it back, until the application is proven, accepted or deferred. */
     private final Map<String, HistoryEvent> unfinished = new TreeMap<>();
 
     public void apply(HistoryEvent event) {
@@ -25,7 +25,7 @@ public final class ReplayedApplications {
                     unfinished.put(application, event);
                 }
             }
-            case "application.proven", "application.accepted" -> unfinished.remove(application);
+            case "application.proven", "application.accepted", "application.deferred" -> unfinished.remove(application);
             case "step.overridden" -> unfinished.clear();
             default -> {}
         }

@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.inventory.applications.Application;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -101,6 +103,18 @@ public final class ApplicationGraph {
         Set<String> own = listOutput(application);
         select(other -> !other.equals(application)).forEach(other -> own.removeAll(other.writes()));
         return own.isEmpty() && !listOutput(application).isEmpty();
+    }
+
+    /** Returns the writers of each topic that has several. The unclaimed producers may be any number. */
+    Map<String, List<ApplicationUse>> indexSharedOutput() {
+        Map<String, List<ApplicationUse>> writers = new HashMap<>();
+        applications.forEach(
+                writer -> listOutput(writer).forEach(topic -> writers.computeIfAbsent(topic, key -> new ArrayList<>())
+                        .add(writer)));
+        writers.values()
+                .removeIf(found -> found.size() == 1
+                        && !Application.isReserved(found.get(0).name()));
+        return writers;
     }
 
     /** Returns whether a writer can go back after its release: MirrorMaker runs, and its unit reads nothing that it writes. */

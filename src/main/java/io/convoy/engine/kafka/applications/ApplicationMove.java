@@ -76,6 +76,10 @@ record ApplicationMove(
         return stage == (isReturning ? Stage.PROVEN : Stage.PENDING);
     }
 
+    boolean hasGoneBack() {
+        return !hasMoved() && (isReturning || returns > 0);
+    }
+
     boolean mayUseDestination() {
         return isReturning ? stage != Stage.PROVEN : hasReached(Stage.RELEASED);
     }

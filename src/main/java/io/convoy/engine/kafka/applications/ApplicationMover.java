@@ -25,15 +25,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Advances one application as far as one poll allows. The way back has the same stages, with the clusters exchanged.
  *
  * <ol>
  * <li>It waits for its predecessors, and for backlogs that would prolong its pause.
- * <li>Its owner is asked to stop it, and its groups must be empty.
+ * <li>Its owner is asked to stop it, and its groups must be empty. The request lasts only as long as its conditions.
  * <li>Its unit must have stopped, the last records of their ordered topics must have arrived, and its offsets are moved.
+ *     If that would take long, it starts again in the source.
  * <li>Its owner is asked to start it. Its groups must read their topics there, and it must have left the other cluster.
  * <li>In the destination, its commits must advance and its topics must grow, as far as their {@link Pace} promises that.
  * </ol>
@@ -43,11 +43,15 @@ final class ApplicationMover {
     /** An application that has not been asked to stop loses nothing while a reader catches up. */
     static final Duration EXPECTED_DELAY_WHILE_RUNNING = Duration.ofMinutes(15);
 
+    private static final String RESTART_KEY = "start-back-again";
+
     private final CutoverPoll poll;
     private final ApplicationUse application;
     private final ApplicationCutover dialogue;
     private final Instant now;
     private final List<StepObjection> objections = new ArrayList<>();
+    private List<StepObjection> rateFalls = List.of();
+    private boolean awaitsTurn;
 
     ApplicationMover(CutoverPoll poll, ApplicationUse application) {
         this.poll = poll;
@@ -65,7 +69,34 @@ final class ApplicationMover {
         }
     }
 
+    /** Gives up a stop that cannot end soon. At a closed gate this reads nothing, because the destination may be down. */
+    void restartIfBlocked() {
+        boolean isBlocked = move().stage() == Stage.STOPPED
+                && !move().isReturning()
+                && !poll.hasReleasedMember(application)
+                && (findReasonToWithhold().isPresent()
+                        || !checks().checkBeforeAsking().isEmpty());
+        if (BlockedStop.observe(application.name(), isBlocked, poll)) {
+            poll.store(move().enter(Stage.STOPPING, now));
+            askToRestart();
+        } else if (isRestarting() && askToRestart().isPresent()) {
+            poll.store(ApplicationMove.pending(application.name(), move().returns(), now));
+            dialogue.waitFor("Runs in " + poll.step().source() + " again");
+        }
+    }
+
+    private boolean isRestarting() {
+        return move().stage() == Stage.STOPPING && dialogue.isLatestQuestion(RESTART_KEY) && !move().isReturning();
+    }
+
+    private Optional<String> askToRestart() {
+        return dialogue.ask(RESTART_KEY, Action.START, OwnerInstructions.toRestart(checks()));
+    }
+
     void advance() {
+        if (isRestarting()) {
+            return;
+        }
 
         if (!move().isReturning() && !move().hasReached(Stage.STOPPED)) {
             poll.store(move().withClients(
@@ -111,7 +142,7 @@ final class ApplicationMover {
     /** Returns whether the application may be down, or half way between the clusters. */
     boolean isInTransit() {
         if (move().stage() == Stage.STOPPING && !move().isReturning()) {
-            return isAnswered() || isWebhookAtWork() || !checks().isStillReadingSource();
+            return isAnswered() || isRestarting() || isWebhookAtWork() || !checks().isStillReadingSource();
         }
         return !move().isInSource() && !move().hasMoved();
     }
@@ -122,19 +153,34 @@ final class ApplicationMover {
                 || (move().stage() == Stage.PROVEN ? move().since().equals(now) : isAnswered());
     }
 
-    /** Lists what has held the application up for longer than expected. */
-    List<StepObjection> listOverdueObjections() {
-        Instant due = move().stage() == Stage.PENDING && !move().isReturning()
-                ? move().since().plus(EXPECTED_DELAY_WHILE_RUNNING)
-                : dialogue.status().since().plus(AwaitLastRecordsHandler.EXPECTED_DELAY);
-        return now.isBefore(due) ? List.of() : objections;
+    /** Finds what has held the application up for longer than expected. */
+    Optional<ApplicationTrouble> findTrouble() {
+        ApplicationStatus status = dialogue.status();
+        boolean isRunning = !move().isReturning() && !move().hasReached(Stage.STOPPED) && !isAnswered();
+        Instant due = (isRunning && move().stage() == Stage.PENDING ? move().since() : status.since())
+                .plus(isRunning ? EXPECTED_DELAY_WHILE_RUNNING : AwaitLastRecordsHandler.EXPECTED_DELAY);
+        if (!objections.isEmpty() && (!now.isBefore(due) || !rateFalls.isEmpty())) {
+            return Optional.of(new ApplicationTrouble(status, objections));
+        }
+        return ApplicationProgress.find(poll.context().notes(), application.name())
+                .filter(progress -> isAnswered() && progress.isFirstCommitLate())
+                .map(progress -> new ApplicationTrouble(status, List.of()));
+    }
+
+    /** Returns the status, unless the application is done, or only waits for its turn or for the gate. */
+    Optional<ApplicationStatus> findActivity() {
+        return Optional.of(dialogue.status())
+                .filter(status -> !status.state().isDone()
+                        && !awaitsTurn
+                        && (status.state() != ApplicationStatus.State.WAITING
+                                || poll.findGateClosure().isEmpty()));
     }
 
     /** Leaves an application that has not moved to the next step. */
     void defer() {
         if (!move().hasMoved()) {
-            dialogue.waitFor("");
-            dialogue.markAccepted("Stays in " + poll.step().source() + " until after the point of no return");
+            dialogue.defer((move().hasGoneBack() ? "Went back, and stays in " : "Stays in ")
+                    + poll.step().source() + " until after the point of no return");
         }
     }
 
@@ -143,26 +189,29 @@ final class ApplicationMover {
             dialogue.markAccepted("Has not left " + poll.step().source());
             return;
         }
-        Optional<String> reason = findReasonToStay();
-        if (reason.isPresent()) {
-            // The wait for its turn does not count as being held up.
-            poll.store(move().enter(Stage.PENDING, now.truncatedTo(ChronoUnit.MINUTES)));
-            dialogue.waitFor(reason.get());
-        } else if (passes(checks().checkBeforeAsking(), dialogue::waitFor)
+        if (mayAsk(dialogue::waitFor)
                 && passes(checks().recordConnectors(), dialogue::waitFor)
                 && passes(SeenProducers.observe(checks()), dialogue::waitFor)) {
             leavePending();
+        } else if (awaitsTurn) {
+            // The wait for its turn does not count as being held up.
+            poll.store(move().enter(Stage.PENDING, now.truncatedTo(ChronoUnit.MINUTES)));
         }
     }
 
-    private Optional<String> findReasonToStay() {
-        return poll.findReasonToWait(application)
+    /** Returns whether the application may be asked to leave its cluster, and otherwise reports why not. */
+    private boolean mayAsk(Consumer<String> report) {
+        Optional<String> reason = poll.findReasonToWait(application)
                 .or(() -> poll.findRestriction(application))
                 .or(() -> poll.findOutdatedPredecessor(application));
+        awaitsTurn = reason.isPresent();
+        reason.ifPresent(report);
+        return !awaitsTurn && passes(checks().checkBeforeAsking(), report);
     }
 
     private void leavePending() {
         FirstRequest.record(application.name(), poll.context());
+        dialogue.forgetQuestion();
         poll.store(move().enter(poll.graph().needsStop(application) ? Stage.STOPPING : Stage.RELEASED, now));
     }
 
@@ -172,17 +221,25 @@ final class ApplicationMover {
     }
 
     private void awaitStop() {
-        boolean isAnswered =
-                ask(Action.STOP, OwnerInstructions.toStop(checks())).isPresent();
-        if (!isAnswered) {
+        if (!dialogue.hasAnswer(move().questionKey())) {
             checks().recordConnectors();
-            // The question is not withdrawn when a predecessor goes back, because the stop may be under way.
-            dialogue.observe(findReasonToStay()
-                    .map(reason -> "Do not stop it yet. " + reason)
-                    .orElse(""));
-        } else if (passes(checks().checkStop(), dialogue::observe)) {
+            // A webhook that has been called may be stopping the application, so its reply is awaited.
+            if (!isWebhookAtWork()
+                    && !mayAsk(
+                            reason -> dialogue.suspendQuestion(OwnerInstructions.toKeepRunning(checks()) + reason))) {
+                return;
+            }
+        }
+        if (ask(Action.STOP, OwnerInstructions.toStop(checks())).isPresent()
+                && passes(checks().checkStop(), dialogue::observe)) {
             poll.store(move().enter(Stage.STOPPED, now));
         }
+    }
+
+    private Optional<String> findReasonToWithhold() {
+        return poll.findGateClosure()
+                .map(Interruption::describeForOwners)
+                .or(() -> poll.describeIncompleteCopies(application));
     }
 
     private void release() {
@@ -194,9 +251,7 @@ final class ApplicationMover {
         }
         Optional<String> obstacle = poll.findRunningUnitMembers(application)
                 .map(names -> "Waits for the stop of " + names)
-                .or(() -> poll.findGateClosure()
-                        .map(Interruption::describeForOwners)
-                        .or(() -> poll.describeIncompleteCopies(application))
+                .or(() -> findReasonToWithhold()
                         .or(() -> poll.findOutdatedPredecessor(application))
                         .filter(reason -> !move().isReturning()));
         if (obstacle.isPresent()) {
@@ -232,10 +287,11 @@ final class ApplicationMover {
             return false;
         }
         return passes(
-                trend == Trend.STALLED ? List.of(progress.toObjection(checks().to())) : List.of(), dialogue::observe);
+                trend == Trend.STALLED ? List.of(progress.toObjection(checks().to())) : rateFalls, dialogue::observe);
     }
 
-    void repeatProof() {
+    void repeatProof(SharedTopics sharedTopics) {
+        rateFalls = sharedTopics.findFalls(application, poll.context());
         if (move().stage() != Stage.PROVEN) {
             return;
         }
@@ -245,12 +301,14 @@ final class ApplicationMover {
             poll.store(ApplicationMove.pending(application.name(), move().returns() + 1, now));
         } else if (!checks().findRelapses().isEmpty()
                 || !moveOffsets().isEmpty()
+                || !rateFalls.isEmpty()
                 || progress.filter(seen -> seen.judge(poll.context()) == Trend.STALLED)
                         .isPresent()) {
             poll.store(move().enter(Stage.RELEASED, now));
         } else if (!shown.isDone()
-                || progress.filter(seen -> isProvenBy(seen) != (shown == ApplicationStatus.State.PROVEN))
-                        .isPresent()) {
+                || (progress.isPresent()
+                        && new ArrivalReport(checks(), progress).isProof()
+                                != (shown == ApplicationStatus.State.PROVEN))) {
             reportArrival(progress);
         }
     }
@@ -262,29 +320,11 @@ final class ApplicationMover {
                 : Optional.of(poll.observeProgress(application, isStarted));
     }
 
-    private boolean isProvenBy(ApplicationProgress progress) {
-        return progress.judge(poll.context()) == Trend.ADVANCING
-                && !poll.graph().sharesAllWrites(application);
-    }
-
     private void reportArrival(Optional<ApplicationProgress> progress) {
-        List<String> evidence = new ArrayList<>(checks().describeArrival());
-        progress.ifPresent(seen -> Stream.of(Trend.values())
-                .map(trend -> seen.describe(trend, checks().to()))
-                .filter(line -> !line.isEmpty())
-                .forEach(evidence::add));
-        String claim = "Its owner says that it uses " + checks().to();
-        if (evidence.isEmpty()) {
-            dialogue.markAccepted(claim
-                    + (move().isReturning() && poll.isMirrored() && application.isWriter()
-                            ? "; Convoy does not check its writes there"
-                            : "; it has no active group or topic of its own that would show it"));
-        } else if (progress.isPresent() && !isProvenBy(progress.get())) {
-            dialogue.markAccepted(claim
-                    + (poll.graph().sharesAllWrites(application) ? "; other applications write its topics too. " : ". ")
-                    + String.join(". ", evidence));
+        if (move().isReturning() && poll.step().scope() != Scope.BACK) {
+            dialogue.waitFor("Has gone back to " + poll.step().source());
         } else {
-            dialogue.markProven(String.join(". ", evidence));
+            new ArrivalReport(checks(), progress).publish(dialogue);
         }
     }
 
@@ -348,14 +388,13 @@ final class ApplicationMover {
     }
 
     private boolean isWebhookAtWork() {
-        return poll.hasWebhook(application)
-                && dialogue.status()
+        return dialogue.status()
                         .findOpenQuestion()
                         .filter(ApplicationQuestion::callsWebhook)
                         .isPresent()
                 && WebhookProgress.find(poll.context().notes(), dialogue.status())
                         .map(progress -> progress.nextCall().isPresent())
-                        .orElse(true);
+                        .orElse(false);
     }
 
     private boolean isAnswered() {

@@ -28,6 +28,8 @@ record ApplicationProgress(
         List<GroupProgress> groups,
         List<TopicProgress> topics) {
 
+    static final String OBJECTION_TYPE = "progress";
+
     private static final NoteKey<ApplicationProgress> KEY =
             new NoteKey<>("kafka/application-progress", ApplicationProgress.class);
 
@@ -99,13 +101,22 @@ record ApplicationProgress(
                 : Optional.empty();
     }
 
+    /** Returns whether records have waited for a group's first commit for longer than a start takes. Its timeout may be much longer. */
+    boolean isFirstCommitLate() {
+        return groups.stream()
+                .map(GroupProgress::commits)
+                .filter(commits -> commits.judge() == Trend.AWAITED)
+                .flatMap(commits -> commits.silence().stream())
+                .anyMatch(silence -> silence.compareTo(Pace.MIN_TIMEOUT) >= 0);
+    }
+
     private Stream<OffsetProgress> streamOffsets() {
         return Stream.concat(
                 groups.stream().map(GroupProgress::commits), topics.stream().map(TopicProgress::growth));
     }
 
     StepObjection toObjection(String destination) {
-        return StepObjection.waivable("progress", name, describe(Trend.STALLED, destination));
+        return StepObjection.waivable(OBJECTION_TYPE, name, describe(Trend.STALLED, destination));
     }
 
     /** Describes the groups and topics that have this trend; the text is empty if there are none. */

@@ -36,6 +36,13 @@ final class ClientGateBriefer implements StepPrecondition {
                             .orElse(List.of()))
                     .saveTo(context.notes(), context.step().word());
         }
+        if (position.findClientGate()
+                        .filter(gate -> gate.step() instanceof GeneralStep.Gate)
+                        .isPresent()
+                && !CommonCutover.haveConsumersMoved(position)) {
+            StandaloneGroups.load(context.notes()).describeTask().ifPresent(task -> new GateBriefing(List.of(task))
+                    .saveTo(context.notes(), context.step().word(), "standalone-groups"));
+        }
         return Optional.empty();
     }
 

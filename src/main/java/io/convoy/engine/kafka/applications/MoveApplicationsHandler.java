@@ -1,21 +1,18 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
-import io.convoy.engine.kafka.twoclusters.IncompleteCopies;
+import io.convoy.engine.kafka.twoclusters.ClientQuietTime;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.inventory.applications.ApplicationCatalog;
 import io.convoy.migration.execution.applications.ApplicationCutover;
-import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
-import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.InterruptionCause;
-import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
-import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
@@ -25,8 +22,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,8 +33,6 @@ import java.util.stream.Stream;
 @Singleton
 class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
 
-    private static final String READERS_TITLE = "Move the consumers";
-    private static final String READERS_QUESTION = "May the applications that write move now?";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final ApplicationCatalog catalog;
@@ -63,14 +57,15 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         try {
             return moveApplications(step, context);
         } catch (UnreachableKafkaException e) {
-            // A closed gate waits for a cluster without failing the step.
+            // A closed gate waits for a cluster without failing the step. Webhooks are still called.
             return new Outcome.Blocked(
-                    RunCode.NODES_UNREADABLE,
-                    context.windDown()
-                            .find(InterruptionCause.CLOSED_GATE)
-                            .orElseThrow(() -> e)
-                            .describeForOwners(),
-                    POLL_INTERVAL);
+                            RunCode.NODES_UNREADABLE,
+                            context.windDown()
+                                    .find(InterruptionCause.CLOSED_GATE)
+                                    .orElseThrow(() -> e)
+                                    .describeForOwners(),
+                            POLL_INTERVAL)
+                    .toNeedsOperator();
         }
     }
 
@@ -91,7 +86,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         // Requests come first, so that no writer is released in the poll in which one of its readers turns back.
         movers.forEach(ApplicationMover::takeGoBackRequest);
         if (step.scope() != Scope.BACK) {
-            advanceAll(movers);
+            advanceAll(poll, movers);
         } else if (ignoresDestination(poll)) {
             movers.forEach(ApplicationMover::returnWithoutDestination);
         } else {
@@ -99,7 +94,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 if (!poll.isMirrored()) {
                     FinishedReads.record(poll.clusters(), step.destination(), context);
                 }
-                advanceAll(movers);
+                advanceAll(poll, movers);
                 return summarize(poll, movers);
             } catch (UnreachableKafkaException e) {
                 return StepObjections.raise(
@@ -116,8 +111,10 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
     }
 
     /** Proofs are repeated first, so that no writer is released on an earlier poll's proof of its readers. */
-    private static void advanceAll(List<ApplicationMover> movers) {
-        movers.forEach(ApplicationMover::repeatProof);
+    private static void advanceAll(CutoverPoll poll, List<ApplicationMover> movers) {
+        movers.forEach(ApplicationMover::restartIfBlocked);
+        SharedTopics sharedTopics = SharedTopics.observe(poll);
+        movers.forEach(mover -> mover.repeatProof(sharedTopics));
         movers.forEach(ApplicationMover::advance);
     }
 
@@ -150,54 +147,31 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 .or(() -> poll.incompleteCopies().awaitRepetition(step.destination(), POLL_INTERVAL));
         boolean mayEndEarly = context.confirmation().isPresent()
                 || poll.graph().applications().stream().allMatch(ApplicationUse::isWriter);
-        if (step.scope() == Scope.READERS
-                && mayEndEarly
-                && poll.findGateClosure().isEmpty()
-                && incomplete.isEmpty()
-                && movers.stream().noneMatch(ApplicationMover::isInTransit)) {
-            movers.forEach(ApplicationMover::defer);
+        CutoverSummary summary = new CutoverSummary(poll, movers);
+        // The point of no return may come next, and would rule out a rollback.
+        if (poll.findGateClosure().isEmpty() && poll.incompleteCopies().isEmpty()) {
+            if (step.scope() == Scope.READERS
+                    && mayEndEarly
+                    && movers.stream().noneMatch(ApplicationMover::isInTransit)) {
+                movers.forEach(ApplicationMover::defer);
+                return summary.complete();
+            }
+            if (step.scope() != Scope.READERS
+                    && summary.listStatuses().stream()
+                            .allMatch(status -> status.state().isDone())) {
+                return (step.scope() == Scope.ALL ? watchMovedWriters(poll) : findUnreadRecords(poll))
+                        .orElseGet(summary::complete);
+            }
         }
         Duration interval = movers.stream().anyMatch(ApplicationMover::needsFastPolls)
                 ? FastPolls.chooseDelay(context.now(), clock.instant(), listWriterStops(poll))
                 : POLL_INTERVAL;
-        Outcome outcome = ApplicationCutover.summarize(
-                context,
-                poll.graph().applications().stream().map(ApplicationUse::name).toList(),
-                interval);
-        if (outcome instanceof Outcome.Done) {
-            outcome = findReasonToContinue(poll).orElse(outcome);
-        }
-
-        List<StepObjection> overdue = Stream.concat(
-                        poll.listRemovalObjections().stream(),
-                        movers.stream().flatMap(mover -> mover.listOverdueObjections().stream()))
-                .distinct()
-                .toList();
-        boolean needsConfirmation = step.scope() == Scope.READERS && !mayEndEarly;
-        boolean hasObjections = !overdue.isEmpty()
-                || incomplete.isPresent()
-                || poll.findGateClosure()
-                        .filter(closure -> !closure.objections().isEmpty())
-                        .isPresent();
-        return needsConfirmation || (hasObjections && !(outcome instanceof Outcome.Done))
-                ? addRequests(outcome, overdue, incomplete, needsConfirmation, context, interval)
-                : outcome;
+        return summary.describeWait(incomplete, step.scope() == Scope.READERS && !mayEndEarly, interval);
     }
 
-    private static Optional<Outcome> findReasonToContinue(CutoverPoll poll) {
+    private static Optional<Outcome> findUnreadRecords(CutoverPoll poll) {
         MoveApplications step = poll.step();
-        if (poll.findGateClosure().isPresent()) {
-            return Optional.of(Outcome.waiting("All applications are done, but the gate is closed", POLL_INTERVAL));
-        }
-        if (!poll.incompleteCopies().isEmpty()) {
-            // The point of no return may come next, and would rule out a rollback.
-            return Optional.of(Outcome.waiting("All applications are done", POLL_INTERVAL));
-        }
-        if (step.scope() == Scope.ALL
-                && !poll.graph().applications().stream().map(poll::moveOf).allMatch(ApplicationMove::hasMoved)) {
-            return Optional.of(Outcome.waiting("An application has gone back to " + step.source(), Duration.ZERO));
-        }
-        if (step.scope() != Scope.BACK || poll.isMirrored() || ignoresDestination(poll)) {
+        if (poll.isMirrored() || ignoresDestination(poll)) {
             return Optional.empty();
         }
         Set<String> topics = poll.clusters()
@@ -213,68 +187,24 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 POLL_INTERVAL);
     }
 
-    /** Adds what the operator can do to what the applications' owners are asked. */
-    private static Outcome addRequests(
-            Outcome outcome,
-            List<StepObjection> overdue,
-            Optional<Outcome> incompleteCopies,
-            boolean needsConfirmation,
-            StepContext context,
-            Duration interval) {
-        Progress progress = outcome instanceof Outcome.Waiting waiting
-                ? waiting.progress()
-                : Progress.unmeasured("No application has an open question");
-        List<String> instructions = new ArrayList<>();
-        if (outcome instanceof Outcome.NeedsOperator asked) {
-            progress = asked.progress();
-            instructions.addAll(asked.request().instructions());
-        }
-        List<Condition> obstacles = new ArrayList<>();
-        Set<StepObjection> objections = new LinkedHashSet<>();
-        Optional<Interruption> closure = context.windDown().find(InterruptionCause.CLOSED_GATE);
-        closure.ifPresent(gate -> {
-            obstacles.addAll(gate.conditions());
-            objections.addAll(gate.objections());
-        });
-        incompleteCopies.ifPresent(raised -> {
-            obstacles.addAll(raised.conditions());
-            objections.addAll(StepObjections.listIn(raised));
-        });
-        objections.addAll(overdue);
-        StepObjections.raise(KafkaCode.APPLICATION_HELD_UP, context, progress.detail(), overdue, interval)
-                .ifPresent(raised -> obstacles.addAll(raised.conditions()));
-        instructions.addAll(StepObjections.listInstructions(
-                context,
-                List.copyOf(objections),
-                obstacles.stream().map(Condition::remedy).toList()));
-        incompleteCopies
-                .filter(Outcome.Waiting.class::isInstance)
-                .ifPresent(repetition -> objections.add(IncompleteCopies.REPETITION));
-        progress = incompleteCopies
-                .map(raised -> raised.conditions().get(0).text())
-                .map(progress::appendDetail)
-                .orElse(progress);
-        progress = closure.map(Interruption::describeForOwners)
-                .map(progress::prependDetail)
-                .orElse(progress);
-        List<Condition> conditions = new ArrayList<>(obstacles);
-        conditions.addAll(outcome.conditions());
-        if (needsConfirmation) {
-            conditions.add(RunCode.ANSWER_AWAITED.toCondition(READERS_QUESTION).withTitle(READERS_TITLE));
-            instructions.add(
-                    "Answer this step when the applications that write may move. Consumers that have not moved by then are asked again after the point of no return.");
-        }
-        OperatorRequest correction = OperatorRequest.ofCorrection(
-                conditions.stream()
+    /** Keeps the way back open while a moved writer may yet turn out to fail. */
+    private static Optional<Outcome> watchMovedWriters(CutoverPoll poll) {
+        StepContext context = poll.context();
+        List<ApplicationUse> writers = poll.graph().applications().stream()
+                .filter(ApplicationUse::isWriter)
+                .toList();
+        // This poll may have taken a writer's answer since its first reading.
+        SharedTopics sharedTopics = SharedTopics.observe(poll);
+        return writers.stream()
+                .map(writer -> poll.moveOf(writer).since().plus(ClientQuietTime.of(context.cluster())))
+                .max(Comparator.naturalOrder())
+                .filter(end -> poll.isMirrored() && context.now().isBefore(end))
+                .map(end -> "the way back stays open until " + DurationText.formatInstant(end))
+                .or(() -> writers.stream()
+                        .filter(writer -> sharedTopics.hasLowRate(writer, context))
                         .findFirst()
-                        .map(Condition::title)
-                        .orElse(KafkaCode.APPLICATION_HELD_UP.definition().title()),
-                instructions,
-                List.copyOf(objections));
-        OperatorRequest request = needsConfirmation
-                ? OperatorRequest.ofConfirmation(READERS_TITLE, READERS_QUESTION, List.of())
-                        .withObjectionsOf(correction)
-                : correction;
-        return new Outcome.NeedsOperator(conditions, progress, request, interval);
+                        .map(writer -> "waits for the usual rate in the topics of " + writer.name()))
+                .map(reason ->
+                        Outcome.countingDown("All applications are done; " + reason, POLL_INTERVAL, context.now()));
     }
 }

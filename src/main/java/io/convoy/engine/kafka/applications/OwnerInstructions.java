@@ -2,9 +2,11 @@ package io.convoy.engine.kafka.applications;
 
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.inventory.applications.Application;
+import io.convoy.inventory.applications.ClientPatterns;
 import io.convoy.inventory.model.ExistingTarget;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Words what an application's owner is asked to do. */
@@ -23,10 +25,19 @@ final class OwnerInstructions {
                 + (others.isEmpty()
                         ? ""
                         : " That request also waits for the stop of " + MigrationBlocker.abbreviateList(others) + ".")
-                + (isFinal(checks) ? " From that request on, there is no way back." : "")
+                + (isFinal(checks) ? " From that request on, there is no way back." : "") + describeOwnOffsets(checks)
                 + (checks.move().isReturning()
                         ? ""
                         : SeenProducers.describe(checks) + describeSettings(checks) + describeTest(checks));
+    }
+
+    static String toKeepRunning(ApplicationChecks checks) {
+        return "Do not stop it yet; if you have, start it again in " + checks.from() + ". ";
+    }
+
+    static String toRestart(ApplicationChecks checks) {
+        return "Start " + describe(checks.application()) + " in " + checks.from()
+                + ", with its old settings. Its move would keep it down for long, so Convoy will ask again later.";
     }
 
     static String toStart(ApplicationChecks checks) {
@@ -49,6 +60,7 @@ final class OwnerInstructions {
                     .map(prefix -> prefix.isEmpty() ? "" : " Read each topic with and without the prefix " + prefix)
                     .orElse(""));
         }
+        text.append(describeOwnOffsets(checks));
         if (!application.internalTopics().isEmpty()) {
             text.append(
                     " First delete the local state directories of Kafka Streams, whose checkpoints fit only one cluster.");
@@ -67,6 +79,16 @@ final class OwnerInstructions {
         }
         checks.move().evidence().forEach(line -> text.append(" ").append(line).append("."));
         return text.toString();
+    }
+
+    private static String describeOwnOffsets(ApplicationChecks checks) {
+        return StandaloneGroups.of(checks)
+                .describeTask()
+                .map(" "::concat)
+                .orElse(
+                        checks.application().reads().isEmpty()
+                                ? ""
+                                : " Offsets stored outside Kafka fit only one cluster.");
     }
 
     private static String describeConnectStart(ApplicationChecks checks) {
@@ -94,14 +116,15 @@ final class OwnerInstructions {
         Map<String, String> renamed = ExistingTarget.of(checks.poll().context().cluster())
                 .map(ExistingTarget::principals)
                 .orElse(Map.of());
-        return checks.poll()
+        Optional<ClientPatterns> patterns = checks.poll()
                 .findPatterns(checks.application())
-                .filter(patterns -> !patterns.roles().isEmpty())
-                .map(patterns -> renamed.entrySet().stream()
-                        .filter(principal -> patterns.hasRole(principal.getKey().replaceFirst("^User:", "")))
-                        .map(principal -> " " + principal.getKey() + " logs in as " + principal.getValue() + ".")
-                        .collect(Collectors.joining()))
-                .orElse(renamed.isEmpty() ? "" : " Its user may have another name there; see target.principals.");
+                .filter(declared -> !declared.roles().isEmpty());
+        return renamed.entrySet().stream()
+                .filter(principal -> patterns.map(
+                                declared -> declared.hasRole(principal.getKey().replaceFirst("^User:", "")))
+                        .orElse(true))
+                .map(principal -> " " + principal.getKey() + " logs in as " + principal.getValue() + ".")
+                .collect(Collectors.joining());
     }
 
     private static String describeTest(ApplicationChecks checks) {

@@ -115,6 +115,8 @@ public final class ProgressWatcher implements RunWatcher {
     /** Takes a reading of the source. One from a cutover's poll saves the watcher its own. */
     static void observeSource(ConsumptionSnapshot source, StepContext context) {
         SourcePaces.observe(source, context);
+        SourceRates.observe(source, context);
+        StandaloneGroups.observe(source.groups(), context.notes());
         context.notes()
                 .put(
                         KEY,

@@ -385,7 +385,12 @@ public final class TopicAndGroupAdmin implements LogReader {
                 .flatMap(member -> member.assignment().topicPartitions().stream())
                 .map(TopicAndGroupAdmin::toPartitionId)
                 .collect(Collectors.toSet());
-        return new GroupState(group.groupId(), group.members().size(), assigned, offsets);
+        return new GroupState(
+                group.groupId(),
+                group.members().size(),
+                assigned,
+                offsets,
+                group.isSimpleConsumerGroup() && group.members().isEmpty() && !offsets.isEmpty());
     }
 
     private static PartitionId toPartitionId(TopicPartition partition) {

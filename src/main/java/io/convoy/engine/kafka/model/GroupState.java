@@ -12,8 +12,14 @@ import java.util.stream.Collectors;
  * @param members the number of live members
  * @param assigned the partitions that are currently assigned to them
  * @param committed the committed offsets by partition
+ * @param isStandalone whether it has never had a member. Its consumers assign partitions themselves, and may keep their own offsets.
  */
-public record GroupState(String name, int members, Set<PartitionId> assigned, Map<PartitionId, Long> committed) {
+public record GroupState(
+        String name, int members, Set<PartitionId> assigned, Map<PartitionId, Long> committed, boolean isStandalone) {
+
+    public GroupState(String name, int members, Set<PartitionId> assigned, Map<PartitionId, Long> committed) {
+        this(name, members, assigned, committed, false);
+    }
 
     public GroupState {
         assigned = Set.copyOf(assigned);
@@ -29,7 +35,8 @@ public record GroupState(String name, int members, Set<PartitionId> assigned, Ma
                 assigned.stream()
                         .filter(partition -> isSelected.test(partition.topic()))
                         .collect(Collectors.toSet()),
-                offsets);
+                offsets,
+                isStandalone);
     }
 
     public long sumCommittedOffsets() {

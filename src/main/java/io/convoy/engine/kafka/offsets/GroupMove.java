@@ -5,9 +5,9 @@ package io.convoy.engine.kafka.offsets;
  *
  * @param detail a text for the operator, which follows the group's name
  * @param rereads the greatest number of records that the group may read again; 0 if its offsets are exact
- * @param usesOffsetReset whether some partitions have no committed offset, so that {@code auto.offset.reset} applies
+ * @param mayStartElsewhere whether {@code auto.offset.reset} or the consumer's own checkpoints may decide where it starts
  */
-public record GroupMove(Status status, String detail, long rereads, boolean usesOffsetReset) {
+public record GroupMove(Status status, String detail, long rereads, boolean mayStartElsewhere) {
     public GroupMove(Status status, String detail, long rereads) {
         this(status, detail, rereads, false);
     }
@@ -23,7 +23,7 @@ public record GroupMove(Status status, String detail, long rereads, boolean uses
 
     /** Returns whether the group's owner should read the detail before the group starts. */
     public boolean hasCaveat() {
-        return rereads > 0 || usesOffsetReset;
+        return rereads > 0 || mayStartElsewhere;
     }
 
     static GroupMove pending(String detail) {

@@ -88,7 +88,9 @@ final class GroupTransfer {
 
         Map<String, Map<PartitionId, OffsetAndMetadata>> commits = new TreeMap<>();
         translate(leaving, this::listPositions).forEach((name, translation) -> {
-            GroupMove move = translation.toMove(toName);
+            boolean isStandalone =
+                    requireNonNull((isForward ? leaving : joining).get(name)).isStandalone();
+            GroupMove move = isStandalone ? translation.toStandaloneMove(toName) : translation.toMove(toName);
             moves.put(name, move);
             if (move.status() == GroupMove.Status.MOVED || isWaived(name)) {
                 commits.put(name, selectOffsets(name, translation, requireNonNull(joining.get(name))));
@@ -109,7 +111,7 @@ final class GroupTransfer {
                     context.now(),
                     move.detail(),
                     move.rereads(),
-                    Optional.of(move.usesOffsetReset()));
+                    Optional.of(move.mayStartElsewhere()));
             note.saveTo(context.notes(), name);
             if (isForward) {
                 GivenOffsets.save(context.notes(), name, given);

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.offsets;
 
 import io.convoy.common.base.Plurals;
+import io.convoy.common.base.Texts;
 import io.convoy.engine.kafka.model.LogBounds;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
@@ -14,6 +15,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /** The translation of one group's committed offsets. */
 final class GroupTranslation {
+
+    private static final int MAX_LISTED_OFFSETS = 100;
+
     private final Map<LogPosition, String> metadataByPosition = new LinkedHashMap<>();
     private final Map<PartitionId, OffsetAndMetadata> offsets = new TreeMap<>();
     private final List<PartitionId> withoutCopy;
@@ -136,6 +140,23 @@ final class GroupTranslation {
                 offsets.isEmpty() ? "has no offsets to move" : describe(),
                 rereads,
                 !offsets.isEmpty() && uncommitted > 0);
+    }
+
+    /** A group without members may resume from its own checkpoints, so its owner needs the offsets. */
+    GroupMove toStandaloneMove(String datacenter) {
+        GroupMove move = toMove(datacenter);
+        if (move.status() != GroupMove.Status.MOVED || offsets.isEmpty()) {
+            return move;
+        }
+        List<String> starts = offsets.entrySet().stream()
+                .map(start -> start.getKey() + "=" + start.getValue().offset())
+                .toList();
+        return new GroupMove(
+                move.status(),
+                "must start in " + datacenter + " at " + Texts.abbreviateList(starts, MAX_LISTED_OFFSETS)
+                        + " (kafka-consumer-groups.sh --describe lists these offsets), and only then " + move.detail(),
+                rereads,
+                true);
     }
 
     private String describe() {

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  *
  * @param left a digest of the offsets, by topic, in the cluster that the group left
  * @param given the same for the cluster that it joined, just after the move
- * @param usesOffsetReset empty in notes of earlier releases
+ * @param usesOffsetReset the stored name of {@link GroupMove#mayStartElsewhere}; empty in notes of earlier releases
  */
 record MovedGroup(
         boolean forward,

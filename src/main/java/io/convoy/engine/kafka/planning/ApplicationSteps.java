@@ -187,7 +187,7 @@ record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, 
 
     private String describeWayBack(ApplicationUse application, ApplicationGraph graph) {
         if (application.isWriter() && graph.canReturnAfterWriting(application)) {
-            return "It can go back while applications move"
+            return "It can go back while applications move, and for target.clientsQuiet after the last writer"
                     + (graph.listUnit(application).stream()
                                     .allMatch(member -> member.reads().isEmpty())
                             ? "."

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.planning;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.managed.ManagedServiceFindings;
 import io.convoy.engine.kafka.managed.ServiceIndicators;
+import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.MigrationBlocker;
@@ -152,6 +153,23 @@ final class TwoClusterFindings {
         findings.add(AccessFindings.unobservedCluster(migration.nodes(), migration.accessFailure()));
     }
 
+    private void checkStandaloneGroups(SourceState sourceState) {
+        List<String> groups = sourceState.consumption().groups().stream()
+                .filter(GroupState::isStandalone)
+                .map(GroupState::name)
+                .toList();
+        if (!groups.isEmpty()) {
+            addFinding(
+                    Severity.WARNING,
+                    "own checkpoints",
+                    "These groups commit without members, as Flink and Spark do: "
+                            + MigrationBlocker.abbreviateList(groups)
+                            + ". If they resume from their own checkpoints, they skip records in "
+                            + migration.destination() + ", and Convoy cannot see that.",
+                    "Have their owners prepare to discard the stored offsets, and to start at those that Convoy commits for the group.");
+        }
+    }
+
     private void checkSource(SourceState sourceState) {
         List<PartitionId> offlinePartitions = sourceState.view().partitions().stream()
                 .filter(partition -> partition.replicas().leader().isEmpty())
@@ -171,6 +189,7 @@ final class TwoClusterFindings {
         checkReplication(sourceState);
         checkUnmigratedTopics(sourceState.view());
         checkServices();
+        checkStandaloneGroups(sourceState);
         migration
                 .destinationState()
                 .flatMap(TwoClusterMigration.DestinationState::export)

@@ -7,9 +7,9 @@ import io.convoy.engine.kafka.config.RetirementSteps;
 import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.sharedcluster.KafkaFacts;
 import io.convoy.engine.kafka.sharedcluster.KafkaOverview;
+import io.convoy.engine.kafka.twoclusters.ClientQuietTime;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration.SourceState;
-import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.Cutover;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -48,7 +48,6 @@ record TwoClusterSteps(TwoClusterMigration migration) {
     static final Duration DURATION_PER_NODE = Duration.ofMinutes(1);
     static final Duration OPERATOR_DURATION = Duration.ofMinutes(15);
     static final Duration OPERATOR_TIMEOUT = Duration.ofDays(7);
-    private static final Duration DEFAULT_QUIET_TIME = Duration.ofMinutes(10);
 
     /** The assumed rate of topic creation, from which the duration of that step is estimated. */
     private static final int TOPICS_PER_SECOND = 20;
@@ -173,13 +172,7 @@ record TwoClusterSteps(TwoClusterMigration migration) {
 
     /** Returns how long a cluster must receive no records before its producers count as gone. */
     Duration quietTime() {
-        return migration
-                .nodes()
-                .cluster()
-                .target()
-                .map(MigrationTarget::clients)
-                .flatMap(MigrationTarget.ClientConstraints::quiet)
-                .orElse(DEFAULT_QUIET_TIME);
+        return ClientQuietTime.of(migration.nodes().cluster());
     }
 
     StepDraft createTopicsStep(String phase, String stepId, String reason) {

@@ -1,6 +1,8 @@
 package io.convoy.migration.execution.applications;
 
 import io.convoy.common.base.Actor;
+import io.convoy.common.base.Texts;
+import io.convoy.inventory.applications.Application;
 import io.convoy.migration.execution.applications.ApplicationAnswer.Kind;
 import io.convoy.migration.execution.applications.ApplicationStatus.State;
 import io.convoy.migration.execution.condition.RunCode;
@@ -10,6 +12,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -82,10 +85,14 @@ public final class ApplicationCutover {
     }
 
     private Optional<String> ask(String key, ClientGate.Action action, String text, boolean callsWebhook) {
-        if (status().question().filter(latest -> latest.key().equals(key)).isEmpty()) {
+        if (!isLatestQuestion(key)) {
             ApplicationQuestion opened = new ApplicationQuestion(
                     status().questionCount() + 1, key, action, text, context.now(), callsWebhook, Optional.empty());
             save(status().withQuestion(Optional.of(opened)).withDetail(""), State.ASKED);
+            recordAudit("application.asked", Map.of("action", action.name(), "text", text));
+        } else if (status().state() == State.WAITING && !hasAnswer(key)) {
+            // The question was suspended, so its owner needs another notice.
+            status().withDetail("").saveTo(context.notes());
             recordAudit("application.asked", Map.of("action", action.name(), "text", text));
         }
         ApplicationStatus status = status();
@@ -98,6 +105,32 @@ public final class ApplicationCutover {
         State state = question.answer().isPresent() ? State.ANSWERED : State.ASKED;
         save(status.withQuestion(Optional.of(question)), status.state().isDone() ? status.state() : state);
         return question.answer();
+    }
+
+    public boolean isLatestQuestion(String key) {
+        return status().question().filter(latest -> latest.key().equals(key)).isPresent();
+    }
+
+    public void forgetQuestion() {
+        status().withQuestion(Optional.empty()).saveTo(context.notes());
+    }
+
+    public boolean hasAnswer(String key) {
+        return isLatestQuestion(key)
+                && ApplicationAnswer.find(context.notes(), status(), Kind.DONE).isPresent();
+    }
+
+    /** Takes the question off the board until it is asked again. An owner who has already acted on it can still answer. */
+    public void suspendQuestion(String detail) {
+        save(status().withDetail(detail), State.WAITING);
+    }
+
+    /** Lets the step end although the application is not done. A later step asks it again. */
+    public void defer(String reason) {
+        if (!status().detail().equals(reason)) {
+            recordAudit("application.deferred", Map.of("evidence", reason));
+        }
+        save(status().withQuestion(Optional.empty()).withDetail(reason), State.WAITING);
     }
 
     /** Reports what the cluster shows instead of the result. An open question stays open, and a proof is withdrawn. */
@@ -126,7 +159,7 @@ public final class ApplicationCutover {
 
     /** Ends the part of an application that has nothing to do in this step, and withdraws any question. */
     void markUnaffected(String evidence) {
-        status().withQuestion(Optional.empty()).saveTo(context.notes());
+        forgetQuestion();
         markProven(evidence);
     }
 
@@ -189,25 +222,36 @@ public final class ApplicationCutover {
             return new Outcome.Done(
                     all.stream().map(ApplicationCutover::describeEvidence).toList());
         }
-        String summary = unfinished.stream()
-                .limit(MAX_LISTED)
-                .map(ApplicationCutover::describeWait)
-                .collect(Collectors.joining(
-                        "; ", (all.size() - unfinished.size()) + " of " + all.size() + " applications are done; ", ""));
+        String summary = describeProgress(all, unfinished);
         return unfinished.stream().anyMatch(status -> status.state() == State.ASKED)
                 ? Outcome.NeedsOperator.of(
                         RunCode.APPLICATIONS_AWAITED, summary, listTasks(unfinished, context), pollInterval)
                 : Outcome.waiting(summary, pollInterval);
     }
 
-    static List<String> listTasks(List<ApplicationStatus> statuses, StepContext context) {
+    /** Counts the applications that are done, and says once for each cause which of the shown ones wait for it. */
+    public static String describeProgress(List<ApplicationStatus> all, List<ApplicationStatus> shown) {
+        Map<String, List<String>> namesByWait = shown.stream()
+                .collect(Collectors.groupingBy(
+                        ApplicationCutover::describeWait,
+                        LinkedHashMap::new,
+                        Collectors.mapping(ApplicationStatus::application, Collectors.toList())));
+        return all.stream().filter(status -> status.state().isDone()).count() + " of " + all.size()
+                + " applications are done"
+                + namesByWait.entrySet().stream()
+                        .limit(MAX_LISTED)
+                        .map(wait -> "; " + Texts.abbreviateList(wait.getValue(), MAX_LISTED) + ": " + wait.getKey())
+                        .collect(Collectors.joining());
+    }
+
+    public static List<String> listTasks(List<ApplicationStatus> statuses, StepContext context) {
         return statuses.stream()
                 .filter(status -> status.state() == State.ASKED || status.state() == State.ANSWERED)
                 .map(status -> describeTask(status, status.question().orElseThrow(), context))
                 .toList();
     }
 
-    private static String describeEvidence(ApplicationStatus status) {
+    public static String describeEvidence(ApplicationStatus status) {
         return status.application() + ": " + status.detail()
                 + status.question()
                         .flatMap(ApplicationQuestion::answer)
@@ -216,18 +260,18 @@ public final class ApplicationCutover {
     }
 
     private static String describeWait(ApplicationStatus status) {
-        return status.application()
-                + status.findOpenQuestion()
-                        .map(question ->
-                                " is asked to " + question.action().name().toLowerCase(Locale.ROOT))
-                        .orElse(": " + status.detail());
+        return status.findOpenQuestion()
+                .map(question -> "asked to " + question.action().name().toLowerCase(Locale.ROOT))
+                .orElse(status.detail());
     }
 
+    /** The operator acts for the unclaimed clients, and so needs their whole question. */
     private static String describeTask(ApplicationStatus status, ApplicationQuestion question, StepContext context) {
         return status.application() + ": "
                 + (question.answer().isPresent()
                         ? status.detail()
-                        : question.text() + " (convoy answer "
+                        : (Application.isReserved(status.application()) ? question.text() : question.firstSentence())
+                                + " (convoy answer "
                                 + context.cluster().name() + " --application " + status.application() + " --question "
                                 + question.number() + ")");
     }

@@ -20,6 +20,10 @@ public record ApplicationQuestion(
         boolean callsWebhook,
         Optional<String> answer) {
 
+    public String firstSentence() {
+        return text.replaceFirst("(?s)\\. .*", ".");
+    }
+
     ApplicationQuestion update(String newText, Optional<String> newAnswer) {
         return new ApplicationQuestion(number, key, action, newText, askedAt, callsWebhook, answer.or(() -> newAnswer));
     }

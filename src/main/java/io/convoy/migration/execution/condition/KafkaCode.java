@@ -12,7 +12,7 @@ public enum KafkaCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.CLIENTS,
             "Release the waiting applications",
-            "Let the named groups catch up or leave the wrong cluster, stop other producers of the named topics, and have applications without progress repaired or sent back. After a waiver, records may be skipped, repeated or reordered."),
+            "Let the named groups catch up or leave the wrong cluster, and stop other producers of the named topics. After a waiver, records may be skipped, repeated or reordered."),
 
     APPLICATION_STALLED(
             Effect.NEED_PERSON,

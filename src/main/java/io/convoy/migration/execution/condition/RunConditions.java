@@ -66,4 +66,13 @@ public record RunConditions(List<Report> reports) {
         return new RunConditions(
                 reports.stream().filter(report -> isKept.test(report.source())).toList());
     }
+
+    /** Finds the step's first report of an application in trouble, which matters more than the step's question. */
+    public Optional<Condition> findApplicationTrouble() {
+        return listFrom(Source.STEP).stream()
+                .filter(condition -> condition.hasCode(RunCode.APPLICATION_UNCONFIRMED)
+                        || condition.hasCode(KafkaCode.APPLICATION_HELD_UP)
+                        || condition.hasCode(KafkaCode.APPLICATION_STALLED))
+                .findFirst();
+    }
 }

@@ -59,6 +59,13 @@ public final class StepObjections {
         List<String> instructions = new ArrayList<>();
         unresolved.forEach(objection -> instructions.add(objection.name() + ": " + objection.detail()));
         instructions.addAll(remedies);
+        instructions.addAll(listCommands(context, unresolved));
+        return instructions;
+    }
+
+    /** Lists the commands that overrule the objections. */
+    public static List<String> listCommands(StepContext context, List<StepObjection> unresolved) {
+        List<String> instructions = new ArrayList<>();
         String waivableNames = quoteNames(unresolved.stream().filter(objection -> !objection.isLoss()), " ");
         if (!waivableNames.isEmpty()) {
             instructions.add("To leave them out of the check: convoy waive "

@@ -157,7 +157,9 @@ final class RunExplainer {
             return askOperator(
                     "ASKS",
                     "It waits at " + stepDescription,
-                    "convoy answer " + cluster + stepArgument + " says yes",
+                    run.conditions().findApplicationTrouble().isPresent()
+                            ? ""
+                            : "convoy answer " + cluster + stepArgument + " says yes",
                     request);
         }
 

@@ -55,7 +55,12 @@ final class RunActionItems {
         ClusterName cluster = status.run().cluster();
         if (status.isAtGate()
                 && (status.state() == MigrationState.WAITING_FOR_PERSON || status.state() == MigrationState.HELD)) {
-            return createItem(status, Remedy.ANSWER_GATE, "Answer the question of " + cluster, "answer");
+            return status.run()
+                    .conditions()
+                    .findApplicationTrouble()
+                    .flatMap(trouble ->
+                            createItem(status, Remedy.WORK_ON_NODES, trouble.title() + " of " + cluster, "explain"))
+                    .or(() -> createItem(status, Remedy.ANSWER_GATE, "Answer the question of " + cluster, "answer"));
         }
         if (status.request().isPresent()) {
             String task = status.request().get().describeTask(cluster);

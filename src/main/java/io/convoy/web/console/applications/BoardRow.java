@@ -44,7 +44,7 @@ public record BoardRow(ApplicationRow status, boolean mayAnswer) {
     /** Returns whether one of the step's instructions only repeats this row's question. */
     public boolean showsInstruction(String line) {
         return status.question()
-                .filter(question -> line.startsWith(status.application() + ": " + question.text()))
+                .filter(question -> line.startsWith(status.application() + ": " + question.firstSentence()))
                 .isPresent();
     }
 }

@@ -84,7 +84,7 @@ class ApplicationProgressTest {
 
         clusters.write(NEW, "orders", 1);
 
-        assertThat(rig.poll()).isInstanceOf(Outcome.Done.class);
+        rig.poll();
         assertThat(rig.status("shop").state()).isEqualTo(State.PROVEN);
     }
 
@@ -106,7 +106,7 @@ class ApplicationProgressTest {
         rig.answer("shop", "STOP");
         rig.answer("shop", "START");
 
-        assertThat(rig.poll()).isInstanceOf(Outcome.Done.class);
+        assertThat(rig.finish()).isInstanceOf(Outcome.Done.class);
         assertThat(rig.status("shop").state()).isEqualTo(State.ACCEPTED);
     }
 

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.StepId;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
+import io.convoy.engine.kafka.twoclusters.ClientQuietTime;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ApplicationsReader;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.applications.ApplicationAnswer;
+import io.convoy.migration.execution.applications.ApplicationQuestion;
 import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -28,6 +30,7 @@ import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -45,6 +48,7 @@ final class CutoverRig {
     Cluster cluster = PaymentsClusterFixture.cluster();
     Function<StepContext, ClusterPair> clusterFactory = context -> clusters;
     Runnable beforePoll = () -> {};
+    Duration pollInterval = Duration.ofSeconds(3);
     Scope scope = Scope.ALL;
     TopicSelection ordered = TopicSelection.ALL;
     Optional<List<PlannedService>> connectClusters = Optional.empty();
@@ -62,6 +66,13 @@ final class CutoverRig {
         List.of(topics).forEach(topic -> clusters.createTopic(topic, "delete"));
     }
 
+    /** Lets the time pass in which moved writers can go back. */
+    Outcome finish() {
+        settle();
+        now = now.plus(ClientQuietTime.of(cluster));
+        return poll();
+    }
+
     /** Reads applications from entries such as {@code mail, groups: [mail]}. */
     static List<Application> parse(String... entries) {
         return ApplicationsReader.read(Stream.of(entries)
@@ -74,7 +85,7 @@ final class CutoverRig {
     }
 
     StepContext nextContext() {
-        now = now.plusSeconds(3);
+        now = now.plus(pollInterval);
         windDown = new WindDown(interruptions, true);
         return new StepContext(
                         StepDriver.RUN,
@@ -91,18 +102,24 @@ final class CutoverRig {
 
     Outcome poll() {
         beforePoll.run();
+        return advance(nextContext());
+    }
+
+    Outcome advance(StepContext context) {
         return new MoveApplicationsHandler(name -> applications, clusterFactory, Clock.fixed(now, ZoneOffset.UTC))
-                .advance(
-                        new MoveApplications(
-                                OLD,
-                                NEW,
-                                prefix,
-                                scope,
-                                ordered,
-                                Optional.of("connect-"),
-                                connectClusters,
-                                Optional.of(List.of("dlq"))),
-                        nextContext());
+                .advance(step(), context);
+    }
+
+    MoveApplications step() {
+        return new MoveApplications(
+                OLD,
+                NEW,
+                prefix,
+                scope,
+                ordered,
+                Optional.of("connect-"),
+                connectClusters,
+                Optional.of(List.of("dlq")));
     }
 
     /** Polls until the step is done, or for long enough that whatever remains is overdue. */
@@ -113,6 +130,23 @@ final class CutoverRig {
             outcome = poll();
         }
         return outcome;
+    }
+
+    /** Polls until the step is done, or for that long. */
+    Outcome pollFor(Duration time) {
+        Instant end = now.plus(time);
+        Outcome outcome = poll();
+        while (now.isBefore(end) && !(outcome instanceof Outcome.Done)) {
+            outcome = poll();
+        }
+        return outcome;
+    }
+
+    String question(String application) {
+        return status(application)
+                .findOpenQuestion()
+                .map(ApplicationQuestion::text)
+                .orElse("");
     }
 
     /** Settles, and lists the open questions as, for example, {@code mail STOP}. */
@@ -156,6 +190,10 @@ final class CutoverRig {
 
     void interrupt(Interruption interruption) {
         interruptions = List.of(interruption);
+    }
+
+    void endInterruption() {
+        interruptions = List.of();
     }
 
     void waive(String type, String name) {

@@ -84,6 +84,13 @@ final class FakeClusterPair implements ClusterPair {
                                                 .end())));
     }
 
+    /** Commits the topic's end for a consumer that assigns its partitions itself. */
+    void readStandalone(String side, String group, String topic) {
+        read(side, group, topic);
+        groupsOf(side)
+                .computeIfPresent(group, (name, state) -> new GroupState(name, 0, Set.of(), state.committed(), true));
+    }
+
     void expire(String group) {
         groupsOf(OLD).remove(group);
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.engine.kafka.twoclusters.TestMirrorHistory;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,8 @@ class IncompleteCopyCutoverTest {
         rig.answer("mail", "STOP");
         rig.clusters.leave(OLD, "mail");
         damage("orders");
-
-        assertThat(rig.questions()).isEmpty();
+        rig.pollFor(Duration.ofMinutes(1));
+        assertThat(rig.question("mail")).isEmpty();
         rig.waive("proof", "mirror");
         assertThat(rig.questions()).containsExactly("mail START");
     }

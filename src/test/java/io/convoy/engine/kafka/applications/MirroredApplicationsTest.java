@@ -20,6 +20,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunRequest;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,8 +126,7 @@ class MirroredApplicationsTest {
         clusters.copyAll();
         rig.answer("shop", "START");
         clusters.write(NEW, "orders", 1);
-
-        assertThat(rig.settle()).isInstanceOf(Outcome.Done.class);
+        assertThat(rig.finish()).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
@@ -139,8 +139,7 @@ class MirroredApplicationsTest {
         assertThat(rig.objections()).containsExactly("order:orders");
 
         rig.waive("order", "orders");
-
-        assertThat(rig.settle()).isInstanceOf(Outcome.Done.class);
+        assertThat(rig.finish()).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
@@ -362,12 +361,16 @@ class MirroredApplicationsTest {
     }
 
     @Test
-    void outsideAWindowAnAskedApplicationFinishesAndNoOtherIsAsked() {
+    void outsideAWindowAnApplicationThatHasStoppedFinishesAndNoOtherIsAsked() {
         rig.settle();
         rig.interrupt(new Interruption(
                 InterruptionCause.SCHEDULE,
                 ScheduleCode.HELD.toCondition("outage at customer B").withAudience(Condition.Audience.FLEET)));
-        rig.move("mail", "orders", OLD, NEW);
+        assertThat(rig.questions()).isEmpty();
+        clusters.leave(OLD, "mail");
+        rig.answerWithoutPoll("mail");
+        rig.answer("mail", "START");
+        clusters.read(NEW, "mail", "orders");
 
         assertThat(rig.questions()).isEmpty();
         assertThat(rig.status("shop").detail()).isNotBlank().doesNotContain("customer B");
@@ -396,7 +399,8 @@ class MirroredApplicationsTest {
         clusters.leave(OLD, "mail");
         rig.interrupt(
                 new Interruption(InterruptionCause.CLOSED_GATE, KafkaCode.MIRROR_UNHEALTHY.toCondition("Not now")));
-        assertThat(rig.questions()).isEmpty();
+        rig.pollFor(Duration.ofMinutes(1));
+        assertThat(rig.question("mail")).isEmpty();
 
         rig.goBack("mail");
 

@@ -34,7 +34,7 @@ class InventoryKeysPageTest {
             "inventory.model.Ownership.DEFAULT_TIER", "tier",
             "inventory.model.MigrationTarget.DEFAULT_LONGEST_FREEZE", "longestFreeze",
             "engine.cassandra.clients.ClientCheckIntervals.SHORT_QUIET_PERIOD", "clientsQuiet",
-            "engine.kafka.planning.TwoClusterSteps.DEFAULT_QUIET_TIME", "clientsQuiet",
+            "engine.kafka.twoclusters.ClientQuietTime.DEFAULT", "clientsQuiet",
             "engine.kafka.sharedcluster.CutoverSteps.DEFAULT_QUIET_TIME", "clientsQuiet");
 
     @Test

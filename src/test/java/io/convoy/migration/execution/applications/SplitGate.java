@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,18 +41,26 @@ public final class SplitGate {
 
     /** Each application is given as the inside of a YAML flow mapping, without its clusters. */
     public SplitGate(ApplicationProbe probe, RunNotes notes, String... declarations) {
+        this(List.of(probe), notes, declarations);
+    }
+
+    /** Serves a step whose handler asks the applications itself. */
+    public SplitGate(RunNotes notes, String... declarations) {
+        this(List.of(), notes, declarations);
+    }
+
+    private SplitGate(List<ApplicationProbe> probes, RunNotes notes, String... declarations) {
         this.notes = notes;
         applications = new ArrayList<>(ApplicationsReader.read("applications: "
                 + Stream.of(declarations)
                         .map(fields -> "{clusters: '*', " + fields + "}")
                         .toList()));
         ApplicationCatalog catalog = cluster -> applications;
-        gates = new ApplicationGates(
-                catalog, List.of(probe), proofs, new ApplicationWebhooks(catalog, (receiver, request) -> {
-                    Call call = new Call(receiver.toString(), request, new CompletableFuture<>());
-                    calls.add(call);
-                    return call.reply();
-                }));
+        gates = new ApplicationGates(catalog, probes, proofs, new ApplicationWebhooks(catalog, (receiver, request) -> {
+            Call call = new Call(receiver.toString(), request, new CompletableFuture<>());
+            calls.add(call);
+            return call.reply();
+        }));
     }
 
     /** Returns the position at a gate between two Cassandra datacenters. Its id tells whether clients move, stop or start. */
@@ -72,6 +81,14 @@ public final class SplitGate {
 
     public Outcome poll(Position position, StepContext context) {
         return poll(position, context, () -> Outcome.giveUp("The gate was not split"));
+    }
+
+    /** Agrees to the webhooks' open calls, after the receiver has acted on each. */
+    public void agreeToCalls(Consumer<HookEvent> receiver) {
+        calls.stream().filter(call -> !call.reply().isDone()).forEach(call -> {
+            receiver.accept(call.request());
+            call.reply().complete(new WebhookAnswer.Agreed(200));
+        });
     }
 
     public void answer(String... names) {

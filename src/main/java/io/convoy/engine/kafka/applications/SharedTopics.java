@@ -1,0 +1,110 @@
+package io.convoy.engine.kafka.applications;
+
+import io.convoy.engine.kafka.twoclusters.ClientQuietTime;
+import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.TwoClusterStep;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The run note with the rates of the topics that have several writers. Such a topic still grows when one of them fails. */
+record SharedTopics(Map<String, SharedTopicRate> rates) {
+
+    private static final NoteKey<SharedTopics> KEY = new NoteKey<>("kafka/shared-topics", SharedTopics.class);
+
+    /** Adds this poll's reading of each topic of which a writer has left the source. */
+    static SharedTopics observe(CutoverPoll poll) {
+        StepContext context = poll.context();
+        Map<String, List<ApplicationUse>> topics = poll.graph().indexSharedOutput();
+        Map<String, SharedTopicRate> rates = new TreeMap<>();
+        if (topics.isEmpty() || poll.step().scope() != TwoClusterStep.MoveApplications.Scope.ALL) {
+            return new SharedTopics(rates);
+        }
+        Map<String, SharedTopicRate> known =
+                context.notes().find(KEY).map(SharedTopics::rates).orElse(Map.of());
+        Map<String, WriteRate> inSource = SourceRates.load(context.notes());
+        Map<String, Long> ends = sumEnds(poll);
+        Set<String> started = ApplicationProgress.listIn(context.notes()).stream()
+                .filter(ApplicationProgress::isStarted)
+                .map(ApplicationProgress::name)
+                .collect(Collectors.toSet());
+        topics.forEach((topic, writers) -> {
+            Set<String> moved = writers.stream()
+                    .map(ApplicationUse::name)
+                    .filter(started::contains)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            boolean hasStoppedWriter =
+                    writers.stream().anyMatch(writer -> poll.moveOf(writer).stage() == ApplicationMove.Stage.STOPPED);
+            if (known.containsKey(topic) || hasStoppedWriter || !moved.isEmpty()) {
+                long end = ends.getOrDefault(topic, 0L);
+                SharedTopicRate rate = known.getOrDefault(
+                        topic,
+                        SharedTopicRate.begin(inSource.getOrDefault(topic, WriteRate.UNKNOWN), end, context.now()));
+                rates.put(
+                        topic,
+                        !moved.equals(rate.moved()) || isFallExpected(writers, started, poll)
+                                ? rate.restart(moved, end, context.now())
+                                : rate.observe(end, context.now(), ClientQuietTime.of(context.cluster())));
+            }
+        });
+        SharedTopics observed = new SharedTopics(rates);
+        context.notes().put(KEY, observed);
+        return observed;
+    }
+
+    /** Without a prefix, the destination's topic also has the records of the writers that are still in the source. */
+    private static Map<String, Long> sumEnds(CutoverPoll poll) {
+        Map<String, Long> ends = new HashMap<>(
+                poll.clusters().readConsumption(poll.step().destination()).endOffsetSums());
+        if (!poll.step().prefix().equals(Optional.of(""))) {
+            poll.clusters()
+                    .readConsumption(poll.step().source())
+                    .endOffsetSums()
+                    .forEach((topic, end) -> ends.merge(topic, end, Long::sum));
+        }
+        return ends;
+    }
+
+    /** Returns whether MirrorMaker may be down, or Convoy has asked a writer, or a writer of its input, to stop. */
+    private static boolean isFallExpected(List<ApplicationUse> writers, Set<String> started, CutoverPoll poll) {
+        return poll.findGateClosure().isPresent()
+                || writers.stream()
+                        .flatMap(writer -> Stream.concat(Stream.of(writer), poll.graph().listWriters(writer).stream()))
+                        .filter(writer -> !started.contains(writer.name())
+                                && !poll.moveOf(writer).isInSource())
+                        .anyMatch(writer -> poll.graph().needsStop(writer)
+                                || poll.moveOf(writer).isReturning());
+    }
+
+    /** Objects to each lasting fall since the writer's move. */
+    List<StepObjection> findFalls(ApplicationUse writer, StepContext context) {
+        return findLowRates(writer, SharedTopicRate::hasLasted, context);
+    }
+
+    /** Returns whether a fall may yet turn out to last. */
+    boolean hasLowRate(ApplicationUse writer, StepContext context) {
+        return !findLowRates(writer, rate -> true, context).isEmpty();
+    }
+
+    private List<StepObjection> findLowRates(
+            ApplicationUse writer, Predicate<SharedTopicRate> condition, StepContext context) {
+        return LastRecords.withoutWaived(
+                rates.entrySet().stream()
+                        .filter(topic -> topic.getValue().isLowAfter(writer.name()) && condition.test(topic.getValue()))
+                        .map(topic -> StepObjection.waivable(
+                                ApplicationProgress.OBJECTION_TYPE,
+                                writer.name(),
+                                topic.getValue().describeFall(topic.getKey())))
+                        .toList(),
+                context);
+    }
+}
