@@ -48,6 +48,8 @@ final class Client {
     /** A topic that it writes in the cluster that it reads, although it is taken for a reader. */
     Optional<String> undeclaredOutput = Optional.empty();
 
+    Optional<Checkpoints> checkpoints = Optional.empty();
+
     /** A cache has no group, and reads its topics from the beginning at each start. */
     boolean isCache;
 
@@ -74,6 +76,7 @@ final class Client {
     }
 
     void copySettings(String request) {
+        checkpoints.ifPresent(stored -> stored.copyOfferedOffsets(request));
         resetsToEarliest |= !keepsDefaults && request.contains("auto.offset.reset=earliest");
     }
 

@@ -3,9 +3,11 @@ package io.convoy.engine.kafka.simulation.twoclusters;
 import static io.convoy.simulation.search.Fault.DURATION;
 
 import io.convoy.migration.execution.applications.ApplicationRow;
+import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Chosen;
 import io.convoy.simulation.search.Fault;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +69,13 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
                 Fault.of(
                         "make-super-user",
                         chosen -> estate.findClient(chosen.text(CLIENT)).orElseThrow().isSuperUser = true,
+                        CLIENT),
+                Fault.of(
+                        "write-steadily",
+                        chosen -> VirtualTime.every(
+                                Duration.ofSeconds(5),
+                                () -> workload.write(
+                                        estate.findClient(chosen.text(CLIENT)).orElseThrow(), 2)),
                         CLIENT),
                 Fault.of(
                         "assign-in-source",

@@ -114,6 +114,12 @@ final class Estate {
             List.of("till", "kiosk").forEach(name -> addClient(name, List.of(), List.of(DEAD_LETTERS)));
             archive.reads.add(DEAD_LETTERS);
         }
+        if (options.hasCheckpoints()) {
+            addClient("flink", List.of(ORDERS), List.of()).checkpoints = Optional.of(new Checkpoints());
+        }
+        if (options.hasSecondWriter()) {
+            addClient("till", List.of(), List.of(AUDIT));
+        }
         if (options.hasCache()) {
             addClient("search", List.of(PROFILES), List.of()).isCache = true;
         }

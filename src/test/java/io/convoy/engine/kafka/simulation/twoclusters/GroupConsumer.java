@@ -13,12 +13,16 @@ final class GroupConsumer {
 
     private final ConsumerGroup group;
     private final ClientLibrary library;
+    private final Optional<Checkpoints> checkpoints;
     private final Map<TopicPartition, Long> positions = new HashMap<>();
 
-    GroupConsumer(ConsumerGroup group, ClientLibrary library) {
+    GroupConsumer(ConsumerGroup group, ClientLibrary library, Optional<Checkpoints> checkpoints) {
         this.group = group;
         this.library = library;
-        group.assignment = Optional.of(positions.keySet());
+        this.checkpoints = checkpoints;
+        if (checkpoints.isEmpty()) {
+            group.assignment = Optional.of(positions.keySet());
+        }
     }
 
     boolean hasPositionIn(RecordLog log) {
@@ -29,9 +33,11 @@ final class GroupConsumer {
         return Optional.ofNullable(group.commits.get(log.id)).map(ConsumerGroup.Commit::offset);
     }
 
-    /** Goes to the committed offset or else where {@code auto.offset.reset} says, and returns that position. */
+    /** Goes to the checkpoint, the committed offset, or else where {@code auto.offset.reset} says, and returns that position. */
     long seek(RecordLog log, boolean resetsToEarliest) {
-        long position = findCommittedOffset(log)
+        long position = checkpoints
+                .map(stored -> stored.offsets.get(log.id))
+                .or(() -> findCommittedOffset(log))
                 .filter(log::isInRange)
                 .orElse(resetsToEarliest ? log.start : log.findLimit(library.isolation()));
         positions.put(log.id, position);
@@ -44,6 +50,7 @@ final class GroupConsumer {
         long to = Math.max(from, log.findLimit(library.isolation()));
         List<RecordLog.Entry> entries = log.read(from, to, library.isolation());
         positions.put(log.id, to);
+        checkpoints.ifPresent(stored -> stored.offsets.put(log.id, to));
         if (library.commitsPositions()) {
             group.commit(log.id, to);
         } else if (!entries.isEmpty()) {
@@ -57,6 +64,8 @@ final class GroupConsumer {
     }
 
     void close() {
-        group.leave();
+        if (checkpoints.isEmpty()) {
+            group.leave();
+        }
     }
 }

@@ -95,6 +95,16 @@ record MoveOptions(String strategy, Chosen chosen, Setup setup) {
         return chosen.is(EXTRA_CLIENT, "connect");
     }
 
+    /** In written scenarios, a reader can keep its own checkpoints. */
+    boolean hasCheckpoints() {
+        return chosen.is(EXTRA_CLIENT, "checkpoints");
+    }
+
+    /** In written scenarios, a topic can have two writers. */
+    boolean hasSecondWriter() {
+        return chosen.is(EXTRA_CLIENT, "second-writer");
+    }
+
     /** Only written scenarios have a shared dead-letter topic. */
     boolean hasDeadLetters() {
         return chosen.is(EXTRA_CLIENT, "dead-letters");

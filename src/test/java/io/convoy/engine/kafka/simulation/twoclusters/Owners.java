@@ -115,7 +115,23 @@ final class Owners {
             listQuestions()
                     .filter(row -> row.application().equals(asked.application()))
                     .forEach(row -> answer(row.application(), row.question().orElseThrow()));
+            if (isSuspended(asked)) {
+                answer(asked.application(), asked.question().orElseThrow());
+            }
         });
+    }
+
+    /** An owner who has read a request to stop does not notice that it has been taken off the board. */
+    private boolean isSuspended(ApplicationRow asked) {
+        return convoy.isUp()
+                && readBoard().stream()
+                        .anyMatch(row -> row.application().equals(asked.application())
+                                && row.detail().startsWith("Do not stop it yet"))
+                && ApplicationStatus.find(convoy.get(NoteStore.class).open(convoy.id()), asked.application())
+                        .flatMap(ApplicationStatus::question)
+                        .filter(latest -> latest.number()
+                                == asked.question().orElseThrow().number())
+                        .isPresent();
     }
 
     private void answer(String application, ApplicationQuestion question) {

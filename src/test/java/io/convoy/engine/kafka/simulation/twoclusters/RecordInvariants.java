@@ -120,12 +120,21 @@ final class RecordInvariants {
 
     /** An undeclared writer of the same topic cannot be told from the application. */
     void checkProof(ApplicationRow row) {
+        estate.findClient(row.application()).ifPresent(client -> {
+            if (row.state() == ApplicationStatus.State.PROVEN && client.checkpoints.isPresent()) {
+                report(Invariant.PROTECTION, "false-proof", client + " is proven by commits that it does not use");
+            }
+            if (row.state().isDone()
+                    && estate.declared.contains(client)
+                    && row.question()
+                            .filter(question -> question.key().contains("-back-"))
+                            .isPresent()) {
+                report(Invariant.PROTECTION, "false-proof", client + " has gone back, but counts as done");
+            }
+        });
         estate.findClient(row.application())
                 .filter(client ->
                         row.state() == ApplicationStatus.State.PROVEN && !client.workedIn.contains(estate.destination))
-                .filter(client -> row.question()
-                        .filter(question -> question.key().contains("-back-"))
-                        .isEmpty())
                 .filter(client -> client.writes.stream().noneMatch(this::isWrittenInDestination))
                 .ifPresent(client -> report(
                         Invariant.PROTECTION,

@@ -5,6 +5,7 @@ import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.OnVirtualTime;
 import io.convoy.simulation.VirtualTime;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -47,7 +48,7 @@ class SimulatedRecordsTest extends RecordContract {
 
     @Override
     long joinGroup(String group, TopicPartition partition, Runnable whileJoined) {
-        GroupConsumer member = new GroupConsumer(cluster.getOrCreateGroup(group), ClientLibrary.JAVA);
+        GroupConsumer member = new GroupConsumer(cluster.getOrCreateGroup(group), ClientLibrary.JAVA, Optional.empty());
         long position = member.seek(cluster.getLog(partition), false);
         whileJoined.run();
         member.close();

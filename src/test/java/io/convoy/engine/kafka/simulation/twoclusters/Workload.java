@@ -155,7 +155,9 @@ final class Workload {
                 GroupConsumer consumer = client.consumers.computeIfAbsent(
                         cluster,
                         joined -> new GroupConsumer(
-                                client.isCache ? new ConsumerGroup() : joined.getOrCreateGroup(client.name), library));
+                                client.isCache ? new ConsumerGroup() : joined.getOrCreateGroup(client.name),
+                                library,
+                                client.checkpoints));
                 for (String topic : client.reads) {
                     if (cluster.authorizer.allows(Client.PRINCIPAL, AclOperation.READ, topic)) {
                         cluster.listLogs(topic)
