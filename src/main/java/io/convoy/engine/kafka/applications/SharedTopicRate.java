@@ -43,7 +43,7 @@ record SharedTopicRate(
             return this;
         }
         WriteRate rate = current.add(newEnd - end, elapsed, CURRENT_HORIZON);
-        boolean hasHeld = !now.isBefore(since.plus(quietTime)) && !isLow(rate);
+        boolean hasHeld = !now.isBefore(since.plus(quietTime)) && hasLasted() && !isLow(rate);
         return new SharedTopicRate(
                 now,
                 newEnd,

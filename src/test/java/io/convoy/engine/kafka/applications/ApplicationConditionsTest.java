@@ -44,7 +44,7 @@ class ApplicationConditionsTest {
         rig.answer("shop", "STOP");
         rig.clusters.write(OLD, "orders", 1);
 
-        assertThat(rig.objections()).isNotEmpty();
+        assertThat(rig.firstObjections()).isNotEmpty();
         assertThat(triage.assess()).containsExactly(YES, NO, NO);
         assertThat(describeClients()).contains("shop");
     }

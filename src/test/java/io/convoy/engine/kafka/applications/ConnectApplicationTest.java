@@ -45,7 +45,7 @@ class ConnectApplicationTest {
         assertThat(rig.objections()).containsExactly("group:workers");
         clusters.write(OLD, "connect-offsets", 1);
         clusters.oldServices.memberHosts = List.of();
-        assertThat(rig.objections()).containsExactly("order:connect-offsets");
+        assertThat(rig.firstObjections()).containsExactly("order:connect-offsets");
 
         clusters.copyAll();
         rig.answer(connect, "START");

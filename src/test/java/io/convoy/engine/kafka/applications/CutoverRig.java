@@ -166,6 +166,13 @@ final class CutoverRig {
         return StepObjections.listIn(settle()).stream().map(StepObjection::name).toList();
     }
 
+    /** Lists what is overdue before a stopped application is told to start again. */
+    List<String> firstObjections() {
+        return StepObjections.listIn(pollFor(AwaitLastRecordsHandler.EXPECTED_DELAY.plusSeconds(10))).stream()
+                .map(StepObjection::name)
+                .toList();
+    }
+
     ApplicationStatus status(String application) {
         return ApplicationStatus.find(notes, application).orElseThrow();
     }

@@ -120,8 +120,8 @@ class MirroredApplicationsTest {
             rig.poll();
         }
         clusters.write(OLD, "orders", 1);
-        assertThat(rig.questions()).isEmpty();
-        assertThat(rig.objections()).containsExactly("order:orders");
+        assertThat(rig.firstObjections()).containsExactly("order:orders");
+        assertThat(rig.question("shop")).isEmpty();
 
         clusters.copyAll();
         rig.answer("shop", "START");
@@ -177,7 +177,7 @@ class MirroredApplicationsTest {
         rig.declare("shop, writes: [orders, dlq]", MAIL, "till, writes: [dlq]");
         rig.answer("till", "STOP");
         rig.beforePoll = () -> clusters.write(OLD, "dlq", 1);
-        assertThat(rig.objections()).containsExactly("order:dlq");
+        assertThat(rig.firstObjections()).containsExactly("order:dlq");
 
         clusters.copyAll();
         rig.answer("till", "START");
@@ -220,7 +220,7 @@ class MirroredApplicationsTest {
         rig.answer("mail", "STOP");
         clusters.write(OLD, "mail-totals-changelog", 3);
         clusters.leave(OLD, "mail");
-        assertThat(rig.objections()).containsExactly("order:mail-totals-changelog");
+        assertThat(rig.firstObjections()).containsExactly("order:mail-totals-changelog");
 
         clusters.copyAll();
 

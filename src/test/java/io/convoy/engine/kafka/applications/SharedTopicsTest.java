@@ -4,6 +4,7 @@ import static io.convoy.engine.kafka.applications.FakeClusterPair.NEW;
 import static io.convoy.engine.kafka.applications.FakeClusterPair.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.engine.kafka.twoclusters.ClientQuietTime;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.TopicSelection;
@@ -18,8 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedTopicsTest {
 
-    private static final Duration QUIET_TIME = Duration.ofMinutes(10);
-
     private final CutoverRig rig = new CutoverRig(Optional.of(""), "orders");
 
     @Test
@@ -32,16 +31,19 @@ class SharedTopicsTest {
         assertThat(outcome.request().instructions())
                 .anyMatch(line -> line.matches("till: .*from 400 to 200.*--application till --go-back"));
         rig.beforePoll = () -> rig.clusters.write(NEW, "orders", 20);
-        assertThat(rig.pollFor(QUIET_TIME.multipliedBy(2))).isInstanceOf(Outcome.Done.class);
+        assertThat(rig.pollFor(Duration.ofMinutes(10))).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
     void theStepEndsAfterTheQuietTimeAndListsTheUnprovenWriters() {
         moveWriters(() -> 20, () -> 20);
 
-        assertThat(rig.pollFor(QUIET_TIME.minusSeconds(10))).isInstanceOf(Outcome.Waiting.class);
+        assertThat(rig.pollFor(ClientQuietTime.of(rig.cluster).minus(rig.pollInterval)))
+                .asString()
+                .contains("the way back stays open");
         assertThat(rig.status("till").goBackRefusal()).isEmpty();
-        assertThat(((Outcome.Done) rig.settle()).evidence()).contains("Moved without proof: shop, till");
+        assertThat(((Outcome.Done) rig.pollFor(Duration.ofMinutes(1))).evidence())
+                .contains("Moved without proof: shop, till");
     }
 
     @ParameterizedTest
@@ -63,7 +65,7 @@ class SharedTopicsTest {
             rig.clusters.write(OLD, "orders", before.getAsInt());
             rig.clusters.copyAll();
         };
-        rig.pollFor(QUIET_TIME);
+        rig.pollFor(Duration.ofMinutes(10));
         List.of("shop", "till").forEach(rig::answerWithoutPoll);
         rig.poll();
         rig.beforePoll = () -> rig.clusters.write(NEW, "orders", after.getAsInt());
