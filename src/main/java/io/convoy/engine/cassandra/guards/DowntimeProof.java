@@ -23,7 +23,6 @@ import io.convoy.migration.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepRole;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -64,7 +63,7 @@ final class DowntimeProof implements DowntimeBound {
     /** The time after which a gate that is above its bound prepares again. */
     private static final Duration REPEAT_AFTER = Duration.ofHours(6);
 
-    private final BiFunction<Step, StepContext, Outcome> stepPoller;
+    private final BiFunction<FinishTransactions, StepContext, Outcome> stepPoller;
     private final GuardClusterAccess clusterAccess;
 
     enum Stage {
@@ -85,12 +84,11 @@ final class DowntimeProof implements DowntimeBound {
     @Inject
     DowntimeProof(FinishTransactionsHandler transactions, GuardClusterAccess clusterAccess) {
         this(
-                (step, context) -> NestedStep.poll(
-                        transactions, (FinishTransactions) step, context, REHEARSAL_KEY.child(context.step())),
+                (step, context) -> NestedStep.poll(transactions, step, context, REHEARSAL_KEY.child(context.step())),
                 clusterAccess);
     }
 
-    DowntimeProof(BiFunction<Step, StepContext, Outcome> stepPoller, GuardClusterAccess clusterAccess) {
+    DowntimeProof(BiFunction<FinishTransactions, StepContext, Outcome> stepPoller, GuardClusterAccess clusterAccess) {
         this.stepPoller = stepPoller;
         this.clusterAccess = clusterAccess;
     }
@@ -208,6 +206,7 @@ final class DowntimeProof implements DowntimeBound {
     private Optional<Outcome> judge(Position position, Preparation state, StepContext context) {
         Duration passTime = new Passes(
                         clusterAccess, clusterAccess.readReplicaLayout(context.cluster()), position, context)
+                .planner()
                 .estimateInDowntime(
                         ClientCutover.find(position).orElseThrow().toRequest(PassRule.Occasion.WAIVED_CUTOVER));
         Duration expected = OBSERVATION_TIME.plus(state.rehearsal()).plus(passTime);

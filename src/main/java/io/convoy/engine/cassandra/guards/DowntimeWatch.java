@@ -70,10 +70,11 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
         Passes passes = new Passes(clusterAccess, layout, position, context);
         PassRequest request = createRequest(layout);
-        if (passes.observe().hasWrittenAfter(request.flow().destination(), stoppedAt)) {
+        if (passes.losses().observe().hasWrittenAfter(request.flow().destination(), stoppedAt)) {
             return Optional.empty();
         }
-        return passes.estimateDue(request)
+        return passes.planner()
+                .estimateDue(request)
                 .filter(time -> findPassStart(request, stoppedAt).plus(time).isAfter(deadline))
                 .map(time -> "a pass of " + DowntimeProof.format(time) + " is due")
                 .or(() -> context.now().isBefore(deadline)
@@ -133,7 +134,7 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
     private Optional<String> findObstacle(Ring ring, Passes passes, PassRequest request, Outcome outcome) {
         return describeDownNodes(ring, passes)
                 .or(() -> describeHints(ring, request))
-                .or(() -> passes.estimateDue(request).map(time -> "a pass has not ended"))
+                .or(() -> passes.planner().estimateDue(request).map(time -> "a pass has not ended"))
                 .or(() -> outcome instanceof Outcome.NeedsOperator blocked
                         ? Optional.of(describeBlock(blocked))
                         : Optional.empty());
@@ -151,7 +152,7 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
     private Optional<String> describeDownNodes(Ring ring, Passes passes) {
         List<String> down = Stream.concat(
                         clusterAccess.listDownNodes(context.cluster(), ring).stream(),
-                        passes.listSilentNodes().stream())
+                        passes.losses().listSilentNodes().stream())
                 .map(Peer::address)
                 .distinct()
                 .toList();

@@ -103,7 +103,8 @@ final class KeyspaceCopyProof implements ClientGateProof {
         Passes passes = new Passes(clusterAccess, layout, position, context);
         for (String keyspace : unproven) {
             if (compared.add(keyspace)) {
-                passes.observe()
+                passes.losses()
+                        .observe()
                         .record(context.notes(), LossEvent.Cause.INCOMPLETE_COPY, cutover.destination(), keyspace);
                 unfilled.add(keyspace);
             }

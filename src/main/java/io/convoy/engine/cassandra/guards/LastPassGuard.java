@@ -117,7 +117,7 @@ final class LastPassGuard implements DeletionGuard {
                 PassRule.Occasion.WITHDRAWAL,
                 downNodes.stream().map(Peer::address).collect(Collectors.toSet()));
         if (!passes.isRunning(request)) {
-            List<Peer> unread = passes.listSilentNodes().stream()
+            List<Peer> unread = passes.losses().listSilentNodes().stream()
                     .filter(node -> !downNodes.contains(node)
                             && Set.of(removal.leavingDatacenter(), removal.remainingDatacenter())
                                     .contains(node.datacenter()))
@@ -126,7 +126,7 @@ final class LastPassGuard implements DeletionGuard {
                 throw new UnreachableException("The counters of hints and writes of " + listAddresses(unread)
                         + " cannot be read over JMX and CQL");
             }
-            if (passes.hasOriginNeverBeenUsed(request)) {
+            if (passes.losses().hasOriginNeverBeenUsed(request)) {
                 ProofLog.recordProof(
                         context,
                         removal,
@@ -136,12 +136,13 @@ final class LastPassGuard implements DeletionGuard {
             }
             // The HintDeliveryGuard has seen all listed hints delivered, except those for down nodes.
             if (downNodes.isEmpty()) {
-                passes.observe().recordVanishedHints(context.notes(), removal.leavingDatacenter());
+                passes.losses().observe().recordVanishedHints(context.notes(), removal.leavingDatacenter());
             }
         }
         Optional<Outcome> pass = passes.advance(List.of(request));
         if (pass.isEmpty()) {
-            Instant start = passes.createRule(removal.flow())
+            Instant start = passes.planner()
+                    .createRule(removal.flow())
                     .findLastPassStart(removal.keyspace())
                     .orElseThrow();
             ProofLog.recordProof(
@@ -151,10 +152,11 @@ final class LastPassGuard implements DeletionGuard {
                             + (downNodes.isEmpty()
                                     ? ""
                                     : ". An operator accepted the loss of " + listAddresses(downNodes))
-                            + passes.describeOpenEvents(request)
+                            + passes.planner()
+                                    .describeOpenEvents(request)
                                     .map(events -> ". No time was left to repeat it, although " + events)
                                     .orElse("")
-                            + (passes.observe().hasWrittenAfter(removal.leavingDatacenter(), start)
+                            + (passes.losses().observe().hasWrittenAfter(removal.leavingDatacenter(), start)
                                     ? ". Clients have written through " + removal.leavingDatacenter() + " since"
                                     : ""));
         }

@@ -90,9 +90,9 @@ final class MissedWritesProof implements ClientGateProof {
             // A restored rollback may have withdrawn the new replicas, behind their guards, and deleted their nodes
             // since.
             boolean isWithdrawn = cutover.isRollback()
-                    && passes.listKeyspaces(request).stream()
+                    && passes.planner().listKeyspaces(request).stream()
                             .allMatch(keyspace -> ClientCutover.isManaged(keyspace.name(), context));
-            if (isWithdrawn || passes.isOriginUnused(request)) {
+            if (isWithdrawn || passes.losses().isOriginUnused(request)) {
                 return Optional.empty();
             }
             Optional<Outcome> wait = awaitHints(cutover, passes, layout.ring(), areClientsStopped, context);
@@ -105,11 +105,11 @@ final class MissedWritesProof implements ClientGateProof {
         }
         Optional<Outcome> pass = passes.advance(List.of(request));
         if (pass.isEmpty()) {
-            passes.describeOpenEvents(request)
-                    .ifPresent(events -> new GateBriefing(List.of("Since the latest pass began, " + events
+            passes.planner().describeOpenEvents(request).ifPresent(events -> new GateBriefing(
+                            List.of("Since the latest pass began, " + events
                                     + ". No time is left for another, so clients of " + cutover.destination()
                                     + " can miss the writes of these events until the last pass has ended"))
-                            .saveTo(context.notes(), context.step().word(), NAME));
+                    .saveTo(context.notes(), context.step().word(), NAME));
         }
         return pass.map(outcome -> isStrict || areClientsStopped || cutover.isRollback()
                 ? offerWaiver(outcome, cutover, context)
@@ -126,7 +126,7 @@ final class MissedWritesProof implements ClientGateProof {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
         String origin = cutover.origin();
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
-        LossLog log = new Passes(clusterAccess, layout, position, context).observe();
+        LossLog log = new LossReader(clusterAccess, layout, position, context).observe();
         if (log.hasWrittenAfter(cutover.destination(), Instant.MIN)
                 && log.events().stream()
                         .anyMatch(
@@ -146,7 +146,7 @@ final class MissedWritesProof implements ClientGateProof {
     /** {@link AvailabilityProof} decides whether a node of the destination may be down. Stopped clients do not wait for idle nodes. */
     private Optional<Outcome> awaitHints(
             ClientCutover cutover, Passes passes, Ring ring, boolean areClientsStopped, StepContext context) {
-        LossLog log = passes.observe();
+        LossLog log = passes.losses().observe();
         List<Peer> down = clusterAccess.listDownNodes(context.cluster(), ring);
         List<Peer> holders = ring.peers().stream()
                 .filter(peer ->
@@ -162,7 +162,7 @@ final class MissedWritesProof implements ClientGateProof {
                             + (cutover.isRollback() ? ". " + describeWaiver(cutover, context) : ""),
                     ClientCutover.POLL_INTERVAL));
         }
-        List<String> silent = passes.listSilentNodes().stream()
+        List<String> silent = passes.losses().listSilentNodes().stream()
                 .filter(peer -> !down.contains(peer))
                 .map(Peer::address)
                 .toList();

@@ -56,7 +56,7 @@ final class PlannedPasses implements StepPreparation {
             context.streams().skipGaps();
         }
         if (requests.stream().noneMatch(passes::isRunning)) {
-            if (requests.stream().allMatch(passes::isOriginUnused)) {
+            if (requests.stream().allMatch(passes.losses()::isOriginUnused)) {
                 return Optional.empty();
             }
             Optional<Outcome> wait = prepare(step, requests, passes, context);
@@ -70,7 +70,7 @@ final class PlannedPasses implements StepPreparation {
     /** A pass that began beside a down node would be outdated by that node's return. */
     private Optional<Outcome> prepare(
             VerifyDatacenter step, List<PassRequest> requests, Passes passes, StepContext context) {
-        List<String> silent = passes.listSilentNodes().stream()
+        List<String> silent = passes.losses().listSilentNodes().stream()
                 .filter(peer -> requests.stream()
                         .map(PassRequest::flow)
                         .anyMatch(flow -> peer.datacenter().equals(flow.origin())
@@ -89,7 +89,7 @@ final class PlannedPasses implements StepPreparation {
         String origin = requests.get(0).flow().origin();
         // The previous step has seen all listed hints delivered.
         if (step.standstill().orElse(false)) {
-            passes.observe().recordVanishedHints(context.notes(), origin);
+            passes.losses().observe().recordVanishedHints(context.notes(), origin);
         }
         return Optional.empty();
     }
@@ -132,6 +132,7 @@ final class PlannedPasses implements StepPreparation {
                 new Passes(clusterAccess, clusterAccess.readReplicaLayout(context.cluster()), position, context);
         new GateBriefing(listLeavingFlows(position, PassRule.Occasion.POINT_OF_NO_RETURN).stream()
                         .flatMap(request -> passes
+                                .planner()
                                 .describeOpenEvents(request)
                                 .map(
                                         events -> "Since the latest pass to "

@@ -8,11 +8,9 @@ import io.convoy.engine.cassandra.connection.UnreachableClusterException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.engine.cassandra.leases.WithdrawnReplicas;
-import io.convoy.engine.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.streams.CallSchedule;
-import io.convoy.engine.cassandra.streams.RebuildCall;
 import io.convoy.engine.cassandra.streams.RebuildPlan;
 import io.convoy.migration.execution.guard.GateHistory;
 import io.convoy.migration.execution.notes.CopyHistory;
@@ -28,7 +26,6 @@ import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -39,10 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Rebuilds a new datacenter from a source datacenter, so that no write that had reached a quorum is lost. A plain
@@ -75,9 +69,6 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
 
-    /** A call is visible as a stream within this time. */
-    private static final Duration STREAM_START_TIME = Duration.ofSeconds(30);
-
     /** The progress of each datacenter but the first, whose progress is the step's memory. */
     private static final NoteKey<RebuildMemory> MEMORY_KEY = new NoteKey<>("rebuild/progress", RebuildMemory.class);
 
@@ -86,16 +77,9 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     private final GateHistory gates;
     private final RebuildSettings settings;
     private final RebuildStreamThrottle streamThrottle;
+    private final DatacenterCopyPoller poller;
     private final Map<ClusterConnections, Map<String, RebuildClusterCache>> cachesByCluster =
             Collections.synchronizedMap(new WeakHashMap<>());
-
-    /** One datacenter's part of a poll. */
-    private record Copy(
-            RebuildDatacenter step,
-            StepContext context,
-            RebuildClusterCache cache,
-            TableChangeRecovery recovery,
-            StepMemory<RebuildMemory> memory) {}
 
     public RebuildHandler(
             CassandraConnections connections,
@@ -108,12 +92,13 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         this.connections = connections;
         this.settings = settings;
         this.streamThrottle = streamThrottle;
+        this.poller = new DatacenterCopyPoller(connections, settings, streamThrottle);
     }
 
     @Override
     public Outcome advance(RebuildDatacenter planned, StepContext context, StepMemory<RebuildMemory> memory) {
         RebuildDatacenter step = planned.withThrottle(Tuning.findThrottle(context.notes(), planned.bytesPerSecond()));
-        List<Copy> copies = List.of();
+        List<DatacenterCopy> copies = List.of();
         try {
             copies = listCopies(step, context, memory);
             Outcome outcome = pollCopies(copies, context, false);
@@ -121,13 +106,17 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                 return applyAll(copies, outcome, TableChangeRecovery::objectToRepeatedResets);
             }
             // The cached ring may be outdated. Before ending the step, confirm the outcome with a freshly read ring.
-            copies.forEach(copy -> copy.cache.invalidateRing());
+            copies.forEach(copy -> copy.cache().invalidateRing());
             Outcome confirmedOutcome = pollCopies(copies, context, true);
             if (isFinal(confirmedOutcome)) {
                 streamThrottle.restoreAllSettings(context.cluster());
             }
             return applyAll(copies, confirmedOutcome, TableChangeRecovery::addEvidence) instanceof Outcome.Done done
-                    ? qualifyEvidence(done, step, connections.forCluster(context.cluster()), copies.get(0).cache)
+                    ? qualifyEvidence(
+                            done,
+                            step,
+                            connections.forCluster(context.cluster()),
+                            copies.get(0).cache())
                     : confirmedOutcome;
         } catch (UnreachableException | UnreachableClusterException e) {
             return Outcome.waiting(
@@ -138,22 +127,23 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         }
     }
 
-    private static void saveMemory(Copy copy) {
-        NoteKey<RebuildMemory> key = MEMORY_KEY.child(copy.context.step());
-        copy.memory.get().ifPresentOrElse(progress -> copy.context.notes().put(key, progress), () -> copy.context
+    private static void saveMemory(DatacenterCopy copy) {
+        NoteKey<RebuildMemory> key = MEMORY_KEY.child(copy.context().step());
+        copy.memory().get().ifPresentOrElse(progress -> copy.context().notes().put(key, progress), () -> copy.context()
                 .notes()
                 .remove(key));
     }
 
     /** A step that has lost its memory starts over in all datacenters. */
-    private List<Copy> listCopies(RebuildDatacenter step, StepContext context, StepMemory<RebuildMemory> memory) {
+    private List<DatacenterCopy> listCopies(
+            RebuildDatacenter step, StepContext context, StepMemory<RebuildMemory> memory) {
         Map<String, RebuildClusterCache> caches = cachesByCluster.computeIfAbsent(
                 connections.forCluster(context.cluster()), ignored -> new ConcurrentHashMap<>());
-        List<Copy> copies = new ArrayList<>();
+        List<DatacenterCopy> copies = new ArrayList<>();
         for (RebuildDatacenter part : step.split().toList()) {
             StepContext own = copies.isEmpty() ? context : context.forPart(part.datacenter());
             RebuildClusterCache cache = caches.computeIfAbsent(part.datacenter(), ignored -> new RebuildClusterCache());
-            copies.add(new Copy(
+            copies.add(new DatacenterCopy(
                     part,
                     own,
                     cache,
@@ -166,20 +156,23 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         return copies;
     }
 
-    private Outcome pollCopies(List<Copy> copies, StepContext context, boolean isLastCheck) {
+    private Outcome pollCopies(List<DatacenterCopy> copies, StepContext context, boolean isLastCheck) {
         List<Outcome> recoveries = new ArrayList<>();
-        copies.forEach(copy -> copy.recovery.advance(copy.memory, isLastCheck).ifPresent(recoveries::add));
+        copies.forEach(
+                copy -> copy.recovery().advance(copy.memory(), isLastCheck).ifPresent(recoveries::add));
         if (!recoveries.isEmpty()) {
             return recoveries.get(0);
         }
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         List<RebuildSnapshot> snapshots = new ArrayList<>();
         Set<String> liveSources = new HashSet<>();
-        for (Copy copy : copies) {
-            RebuildSnapshot snapshot = RebuildSnapshot.read(clusterConnections, copy.step, copy.cache, copy.context);
+        for (DatacenterCopy copy : copies) {
+            RebuildSnapshot snapshot =
+                    RebuildSnapshot.read(clusterConnections, copy.step(), copy.cache(), copy.context());
             if (snapshot.obstacle().isPresent()) {
-                return Outcome.giveUp("Rebuild of " + copy.step.datacenter() + " from " + copy.step.source()
-                        + " is not possible: " + snapshot.obstacle().get());
+                return Outcome.giveUp("Rebuild of " + copy.step().datacenter() + " from "
+                        + copy.step().source() + " is not possible: "
+                        + snapshot.obstacle().get());
             }
             snapshots.add(snapshot);
             liveSources.addAll(snapshot.liveSources());
@@ -187,17 +180,17 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         Map<String, Outcome> outcomes = new LinkedHashMap<>();
         long backlog = 0;
         for (int index = 0; index < copies.size(); index++) {
-            Copy copy = copies.get(index);
+            DatacenterCopy copy = copies.get(index);
             RebuildSnapshot snapshot = snapshots.get(index);
             CallTimes times = new CallTimes(
                     context.streams().requestStart().orElse(Duration.ZERO),
-                    CallTimes.findAmpleTime(copy.step, context),
-                    copy.cache.getPaxosRepairTimes(copy.step, snapshot, clusterConnections));
-            RebuildPollResult result = pollRebuild(copy, clusterConnections, snapshot, liveSources, times);
-            Outcome outcome = result.toOutcome(copy.step, settings, times, context.now());
+                    CallTimes.findAmpleTime(copy.step(), context),
+                    copy.cache().getPaxosRepairTimes(copy.step(), snapshot, clusterConnections));
+            RebuildPollResult result = poller.poll(copy, clusterConnections, snapshot, liveSources, times);
+            Outcome outcome = result.toOutcome(copy.step(), settings, times, context.now());
             RebuildMemory progress = result.state().toMemory();
-            copy.memory.set(outcome instanceof Outcome.Failed ? progress.withoutFailures() : progress);
-            outcomes.put(copy.step.datacenter(), outcome);
+            copy.memory().set(outcome instanceof Outcome.Failed ? progress.withoutFailures() : progress);
+            outcomes.put(copy.step().datacenter(), outcome);
             backlog += new RebuildProgress(
                             result.remainingPlan(),
                             snapshot,
@@ -210,10 +203,10 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     }
 
     private static Outcome applyAll(
-            List<Copy> copies, Outcome outcome, BiFunction<TableChangeRecovery, Outcome, Outcome> change) {
+            List<DatacenterCopy> copies, Outcome outcome, BiFunction<TableChangeRecovery, Outcome, Outcome> change) {
         Outcome changed = outcome;
-        for (Copy copy : copies) {
-            changed = change.apply(copy.recovery, changed);
+        for (DatacenterCopy copy : copies) {
+            changed = change.apply(copy.recovery(), changed);
         }
         return changed;
     }
@@ -227,10 +220,15 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             return true;
         }
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
-        List<Copy> copies = listCopies(step, context, new StepMemory<>(Optional.empty()));
+        List<DatacenterCopy> copies = listCopies(step, context, new StepMemory<>(Optional.empty()));
         try {
             List<String> targets = copies.stream()
-                    .flatMap(copy -> copy.cache.getRing(clusterConnections).peersIn(copy.step.datacenter()).stream())
+                    .flatMap(
+                            copy -> copy
+                                    .cache()
+                                    .getRing(clusterConnections)
+                                    .peersIn(copy.step().datacenter())
+                                    .stream())
                     .map(Peer::address)
                     .toList();
             Map<String, Boolean> isStreaming = NodeResponses.queryAll(
@@ -242,9 +240,9 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             if (targets.isEmpty() || isStreaming.size() < targets.size() || isStreaming.containsValue(true)) {
                 return false;
             }
-            for (Copy copy : copies) {
-                copy.recovery.beginGap();
-                targets.forEach(copy.cache.callSizer()::discardCall);
+            for (DatacenterCopy copy : copies) {
+                copy.recovery().beginGap();
+                targets.forEach(copy.cache().callSizer()::discardCall);
             }
             return true;
         } catch (UnreachableException | UnreachableClusterException e) {
@@ -271,151 +269,5 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
 
     private static boolean isFinal(Outcome outcome) {
         return outcome instanceof Outcome.Done || (outcome instanceof Outcome.Failed failed && !failed.retryable());
-    }
-
-    private RebuildPollResult pollRebuild(
-            Copy copy,
-            ClusterConnections clusterConnections,
-            RebuildSnapshot snapshot,
-            Set<String> liveSources,
-            CallTimes times) {
-        RebuildDatacenter step = copy.step;
-        RebuildClusterCache cache = copy.cache;
-        StepContext context = copy.context;
-        Instant now = context.now();
-        new RebuildRingTracker(context.notes(), context.step()).followRing(snapshot, copy.memory);
-        RebuildState state = new RebuildState(
-                snapshot.keyspaces(), copy.memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
-
-        RebuildPlan plan = planRemainingWork(snapshot, state);
-
-        Set<String> activeNodes = plan.isComplete() && state.openCallsByNode().isEmpty()
-                ? Set.of()
-                : state.selectActiveNodes(
-                        plan,
-                        snapshot.liveNodes(),
-                        snapshot.nodes().racks(),
-                        adaptToClientLatency(step, clusterConnections, liveSources, context),
-                        now);
-        NodeResponses<NodeRebuildRunner.NodeRebuildReport> reports = NodeResponses.queryAll(
-                activeNodes,
-                createNodeTask(
-                        step,
-                        clusterConnections,
-                        cache,
-                        state,
-                        createSchedule(plan, state),
-                        createPaxosLimiter(context, state, activeNodes),
-                        times,
-                        now),
-                connections.executor());
-        reports.results().forEach((target, report) -> state.applyReport(target, report, now));
-        cache.callSizer()
-                .retainCalls(reports.results().values().stream()
-                        .flatMap(NodeRebuildRunner.NodeRebuildReport::streamUnfailedCalls)
-                        .collect(Collectors.toSet()));
-        boolean anyCallCompleted = reports.results().values().stream()
-                .anyMatch(report -> !report.completedCalls().isEmpty());
-        RebuildPlan remainingPlan = anyCallCompleted ? planRemainingWork(snapshot, state) : plan;
-        copy.recovery.recordProgress(remainingPlan.incompleteKeyspaces());
-        context.streams().reportRunning(isStreaming(state, reports, now));
-        return new RebuildPollResult(
-                snapshot, state, remainingPlan, reports, cache.backlogMonitor().findBackloggedNodes(activeNodes));
-    }
-
-    /** The call of a node that has stopped answering does not count, so that the other nodes need not wait for it. */
-    private static boolean isStreaming(
-            RebuildState state, NodeResponses<NodeRebuildRunner.NodeRebuildReport> reports, Instant now) {
-        return reports.results().values().stream()
-                        .anyMatch(report -> report.openCall().isPresent()
-                                || !report.runningStreams().isEmpty())
-                || state.openCallsByNode().values().stream()
-                        .anyMatch(call ->
-                                call.lastProgressAt().plus(STREAM_START_TIME).isAfter(now));
-    }
-
-    /**
-     * Adapts the source nodes' stream throughput to the clients' latency, and returns how many nodes may rebuild at
-     * once at that latency.
-     */
-    private int adaptToClientLatency(
-            RebuildDatacenter step,
-            ClusterConnections clusterConnections,
-            Set<String> liveSources,
-            StepContext context) {
-        AdaptiveConcurrencyLimit concurrencyLimit =
-                clusterConnections.updateConcurrencyLimit(liveSources, connections.executor());
-        streamThrottle.applyLimits(
-                context.cluster(), context.run(), liveSources, step.bytesPerSecond(), concurrencyLimit);
-        return concurrencyLimit.scaleTo(step.concurrency());
-    }
-
-    private CallSchedule createSchedule(RebuildPlan plan, RebuildState state) {
-        return new CallSchedule(
-                plan, state.ledger(), state.openCalls(), settings.callSize().bytes());
-    }
-
-    /**
-     * A keyspace needs one Paxos repair between the change of its replication and its first stream to a node. A streamed
-     * range proves that repair, and the ledger forgets the range if the node is replaced or the keyspace is reset.
-     */
-    private BiConsumer<RebuildCall, List<RebuildCall>> createPaxosLimiter(
-            StepContext context, RebuildState state, Set<String> targets) {
-        Map<String, Set<String>> repairedByNode =
-                targets.stream().collect(Collectors.toMap(Function.identity(), state.ledger()::listStartedKeyspaces));
-        return (call, justCompleted) -> {
-            boolean isRepaired =
-                    repairedByNode.getOrDefault(call.target(), Set.of()).contains(call.keyspace())
-                            || justCompleted.stream().map(RebuildCall::keyspace).anyMatch(call.keyspace()::equals);
-            streamThrottle.limitPaxosRepair(
-                    context.cluster(), context.run(), call.target(), isRepaired ? Set.of() : Set.of(call.keyspace()));
-        };
-    }
-
-    private Function<String, NodeRebuildRunner.NodeRebuildReport> createNodeTask(
-            RebuildDatacenter step,
-            ClusterConnections clusterConnections,
-            RebuildClusterCache cache,
-            RebuildState state,
-            CallSchedule schedule,
-            BiConsumer<RebuildCall, List<RebuildCall>> beforeCall,
-            CallTimes times,
-            Instant now) {
-        RebuildCallTracker callTracker = cache.callTracker();
-        return target -> new NodeRebuildRunner(
-                        clusterConnections.storageService(target),
-                        clusterConnections.capabilities(target),
-                        step.source(),
-                        callTracker,
-                        beforeCall)
-                .advance(
-                        Optional.ofNullable(state.openCallsByNode().get(target)),
-                        () -> state.canStartCall(target, now)
-                                        && cache.backlogMonitor().canStartCall(clusterConnections.jmxNode(target), now)
-                                ? createTimedCall(step, target, times, schedule, cache.callSizer(), now)
-                                : Optional.empty(),
-                        now,
-                        settings.pollBudget());
-    }
-
-    private static Optional<RebuildCall> createTimedCall(
-            RebuildDatacenter step,
-            String target,
-            CallTimes times,
-            CallSchedule schedule,
-            CallSizer sizer,
-            Instant now) {
-        Duration paxosRepair =
-                schedule.findKeyspaceToBegin(target).map(times::findPaxosRepair).orElse(Duration.ZERO);
-        Optional<Duration> streamTime = times.findStreamTime(paxosRepair);
-        long bytes = sizer.sizeNextCall(target, streamTime.orElse(Duration.ZERO), step.bytesPerSecond(), now);
-        Optional<RebuildCall> call = streamTime.flatMap(any -> schedule.nextCall(target, bytes));
-        call.filter(any -> paxosRepair.isZero())
-                .ifPresent(started -> sizer.recordStart(started, schedule.estimateBytes(started), now));
-        return call;
-    }
-
-    private static RebuildPlan planRemainingWork(RebuildSnapshot snapshot, RebuildState state) {
-        return RebuildPlan.of(snapshot.keyspaces(), state.ledger(), snapshot.liveSources());
     }
 }
