@@ -304,11 +304,8 @@ public final class LongMove {
         Duration idleTime = nextCompletion
                 .map(end -> Duration.between(now, end).plus(interval.dividedBy(2)))
                 .orElse(world.backOff(since(changedAt)));
-        // A step that continues at once after a short operation is not idle, so a long skip would invent a stall.
-        if (previous.isPresent()
-                && nextCompletion.isEmpty()
-                && !tables.nextPollAt.isAfter(now)
-                && idleTime.compareTo(SHORTEST_STALL) >= 0) {
+        // A step that continues at once without a running operation is not idle, so a long skip would invent a stall.
+        if (nextCompletion.isEmpty() && !tables.nextPollAt.isAfter(now) && idleTime.compareTo(SHORTEST_STALL) >= 0) {
             changedAt = now;
             return;
         }
