@@ -9,11 +9,13 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads the nodes' records of each table's last truncation. */
@@ -42,14 +44,22 @@ public final class Truncations {
             throw new UnreachableException("The records of truncations cannot be read: "
                     + String.join("; ", records.failures().values()));
         }
-        return cluster
-                .connectToAnyNode()
-                .queryRequiredRows("SELECT keyspace_name, table_name, id FROM system_schema.tables")
-                .stream()
+        return selectTables(
+                cluster.connectToAnyNode(), keyspace, records.results().values(), time::isBefore);
+    }
+
+    /** Lists the keyspace's tables by the time of their latest truncation. One node suffices, because a truncation needs all. */
+    public static Set<String> listTables(CqlNode node, String keyspace, Predicate<Instant> time) {
+        return selectTables(node, keyspace, List.of(read(node)), time);
+    }
+
+    private static Set<String> selectTables(
+            CqlNode node, String keyspace, Collection<Map<String, Long>> records, Predicate<Instant> time) {
+        return node.queryRequiredRows("SELECT keyspace_name, table_name, id FROM system_schema.tables").stream()
                 .filter(row -> keyspace.equals(row.getString("keyspace_name")))
-                .filter(row -> records.results().values().stream()
-                        .anyMatch(millis ->
-                                millis.getOrDefault(String.valueOf(row.getUuid("id")), 0L) > time.toEpochMilli()))
+                .filter(row -> records.stream()
+                        .map(millis -> Instant.ofEpochMilli(millis.getOrDefault(String.valueOf(row.getUuid("id")), 0L)))
+                        .anyMatch(time))
                 .map(row -> row.getString("table_name"))
                 .collect(Collectors.toSet());
     }

@@ -20,6 +20,8 @@ import io.convoy.migration.execution.notes.Tuning;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StreamGate;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,9 +62,16 @@ public final class Pulls {
                 sources,
                 Tuning.findThrottle(context.notes(), plannedThrottle),
                 limit);
-        return jobs.stream()
-                .map(job -> advance(job, snapshot, limit, context.streams()))
-                .toList();
+        List<PullJob.Result> results = new ArrayList<>();
+        Map<String, Boolean> isRunningByKeyspace = new HashMap<>();
+        for (PullJob job : jobs) {
+            PullJob.Result result = advance(job, snapshot, limit, context.streams());
+            results.add(result);
+            isRunningByKeyspace.merge(job.keyspace(), result.isRunning(), Boolean::logicalOr);
+        }
+        isRunningByKeyspace.forEach(
+                (keyspace, isRunning) -> RepairPeriod.recordPoll(context.notes(), keyspace, isRunning, context.now()));
+        return results;
     }
 
     public void restoreThrottle(Cluster cluster) {

@@ -102,6 +102,8 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                         tables)
                 .advance(List.of(ledger), snapshot.liveNodes(), Integer.MAX_VALUE, context.streams());
         memory.set(ledger.toMemory());
+        RepairPeriod.recordPoll(
+                context.notes(), step.keyspace(), !ledger.running().isEmpty(), context.now());
         if (recordsBaseline && ledger.isComplete()) {
             RepairBaseline.recordCompletion(context.notes(), step.keyspace());
         }
