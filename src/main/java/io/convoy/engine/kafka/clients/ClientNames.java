@@ -79,7 +79,7 @@ public final class ClientNames {
     }
 
     /** Returns whether the name was built by {@code ofUser}, and so stands for all clients of one Kafka user. */
-    public static boolean isUser(String name) {
+    private static boolean isUser(String name) {
         return name.startsWith(USER_PREFIX);
     }
 

@@ -1,14 +1,12 @@
 package io.convoy.engine.kafka.clients;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
-import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.model.PlannedBroker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Reads which clients use a Kafka cluster. It is called while clients are being switched to the new brokers, and again
@@ -24,9 +22,6 @@ public interface ClientSampler {
     ClientSample sampleClients(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers);
 
     Set<Integer> listLiveBrokers(Cluster cluster);
-
-    /** Lists the brokers that have a replica, which requires reading every partition. */
-    Set<Integer> listReplicaHolders(Cluster cluster);
 
     /**
      * Finds the topics that producers without idempotence write to. Such producers have no producer id, so Convoy
@@ -55,13 +50,6 @@ public interface ClientSampler {
             public Set<Integer> listLiveBrokers(Cluster cluster) {
                 return Set.copyOf(
                         connections.getCluster(cluster).readLiveBrokers().ids());
-            }
-
-            @Override
-            public Set<Integer> listReplicaHolders(Cluster cluster) {
-                return connections.getCluster(cluster).countReplicasByBroker().keySet().stream()
-                        .map(BrokerId::value)
-                        .collect(Collectors.toSet());
             }
 
             @Override

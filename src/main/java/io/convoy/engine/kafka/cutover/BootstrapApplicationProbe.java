@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -78,10 +77,7 @@ public final class BootstrapApplicationProbe implements ApplicationProbe {
                     (application, isGoingBack) -> RETURN_IS_INVISIBLE);
         }
         ClientWatch watch = ClientWatch.find(context.notes()).orElseThrow();
-        Set<String> waived = ClientNames.listWaived(context);
-        List<ClientObservation> remaining = watch.listObservations().stream()
-                .filter(observation -> !waived.contains(observation.name()))
-                .toList();
+        List<ClientObservation> remaining = watch.listRemaining(ClientNames.listWaived(context));
         return new Reading(
                 step.datacenter(),
                 destination,
@@ -99,14 +95,15 @@ public final class BootstrapApplicationProbe implements ApplicationProbe {
             List<ClientObservation> own = remaining.stream()
                     .filter(observation -> application.clients().claims(observation.client()))
                     .toList();
-            boolean usesOldList =
-                    own.stream().anyMatch(observation -> observation.kind().isTransient());
+            boolean usesOldList = own.stream().anyMatch(ClientObservation::isNotRestarted);
             ApplicationWatch history = updateHistory(application, usesOldList, isGoingBack);
             if (isGoingBack) {
                 return RETURN_IS_INVISIBLE;
             }
             Verdict verdict = usesOldList
-                    ? Result.CONTRADICTED.because(ClientObservation.describeAll(own))
+                    ? Result.CONTRADICTED.because(ClientObservation.describeAll(own.stream()
+                            .filter(ClientObservation::isNotRestarted)
+                            .toList()))
                     : judgeQuiet(application, history, own);
             // The operator's answer to this step accepts the remaining clients, with or without applications.
             return context.confirmation().isPresent() && verdict.result() != Result.PROVEN
@@ -147,31 +144,26 @@ public final class BootstrapApplicationProbe implements ApplicationProbe {
             if (!vanished.isEmpty()) {
                 return Result.CONTRADICTED.because("No member is left in " + MigrationBlocker.abbreviateList(vanished));
             }
-            String quiet = "None of its clients from before the cutover, and no request of it at " + step.datacenter()
-                    + ", has been seen since " + DurationText.formatInstant(history.quietSince());
+            String quiet = "None of its clients from before the cutover has been seen since "
+                    + DurationText.formatInstant(history.quietSince());
             if (history.quietSince().plus(step.quiet()).isAfter(context.now())) {
                 return Result.WATCHING.because(quiet + "; the quiet time is " + DurationText.format(step.quiet()));
             }
             return findDoubt(application, history, own)
                     .map(Result.UNOBSERVABLE::because)
-                    .orElse(Result.PROVEN.because(quiet));
+                    .orElse(Result.PROVEN.because(quiet + ", and no request of it at " + step.datacenter()));
         }
 
         private Optional<String> findDoubt(
                 Application application, ApplicationWatch history, List<ClientObservation> own) {
             if (!own.isEmpty()) {
-                return Optional.of("It may still have the old bootstrap list: " + ClientObservation.describeAll(own));
+                return Optional.of("Bootstrap list unknown: " + ClientObservation.describeNames(own));
             }
             if (!watch.listFailures().isEmpty()) {
                 return Optional.of(
                         "Convoy cannot see all clients: " + MigrationBlocker.abbreviateList(watch.listFailures()));
             }
-            if (watch.requests().listInconclusive().stream()
-                    .map(watch::identifySender)
-                    .anyMatch(application.clients()::claims)) {
-                return Optional.of(
-                        "Old brokers had replicas again, so its requests say nothing about its bootstrap list");
-            }
+
             // From Kafka 4.0, every transaction may raise the producer's epoch, as a restart does.
             if (history.usesTransactions() && !context.cluster().version().matches("[0-3]\\..*")) {
                 return Optional.of(

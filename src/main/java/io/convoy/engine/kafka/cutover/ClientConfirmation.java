@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * The clients that might still have been using the old brokers when an operator manually confirmed that the switch to
- * the new brokers was complete. The later check before the old brokers are shut down does not report these clients
- * again.
+ * the new brokers was complete. The check before the old brokers stop then objects to no client. Only instances of 0.4.0
+ * read the components.
  *
  * @param includesUnobserved whether Convoy was unable to observe all clients at the time of the confirmation
  */

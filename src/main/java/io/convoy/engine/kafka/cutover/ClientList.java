@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.clients.ClientNames;
 import io.convoy.engine.kafka.clients.ProducerTrace;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -35,11 +36,8 @@ record ClientList(SortedMap<String, Status> statuses) {
                 (name, status) -> statuses.merge(name, status, BinaryOperator.minBy(Comparator.naturalOrder()));
         watch.listObservations()
                 .forEach(observation -> add.accept(
-                        observation.name(),
-                        observation.kind() == ClientObservation.Kind.NOT_RESTARTED
-                                ? Status.NOT_RESTARTED
-                                : Status.UNKNOWN));
-        watch.requests().listInconclusive().forEach(name -> add.accept(name, Status.UNKNOWN));
+                        observation.name(), observation.isNotRestarted() ? Status.NOT_RESTARTED : Status.UNKNOWN));
+
         watch.members().findNew().forEach(tracked -> add.accept(tracked.member().name(), Status.RESTARTED));
         // Under transaction.version 2, each transaction raises the epoch as a restart does.
         watch.producers()
@@ -49,17 +47,11 @@ record ClientList(SortedMap<String, Status> statuses) {
         return new ClientList(statuses);
     }
 
-    /** Returns a sentence for each status that a client has, each after a full stop. */
-    String describe() {
-        StringBuilder text = new StringBuilder();
-        for (Status status : Status.values()) {
-            List<String> names = statuses.keySet().stream()
-                    .filter(name -> statuses.get(name) == status)
-                    .toList();
-            if (!names.isEmpty()) {
-                text.append(". ").append(status.label).append(": ").append(Texts.abbreviateList(names, MAX_NAMES));
-            }
-        }
-        return text.toString();
+    /** Returns a sentence that names the unknown clients, after a full stop, or an empty string if there is none. */
+    String describeUnknown(Set<String> waivedClients) {
+        List<String> names = statuses.keySet().stream()
+                .filter(name -> statuses.get(name) == Status.UNKNOWN && !waivedClients.contains(name))
+                .toList();
+        return names.isEmpty() ? "" : ". Bootstrap list unknown: " + Texts.abbreviateList(names, MAX_NAMES);
     }
 }

@@ -65,25 +65,26 @@ final class ClientMeasurements {
                 .map(client -> List.of(
                         client.getKey(),
                         ClientObservation.describeAll(client.getValue()),
-                        waivedClients.contains(client.getKey()) ? "waived" : "confirmed at the cutover"))
+                        waivedClients.contains(client.getKey()) ? "waived" : describeDecision(client.getValue())))
                 .toList();
         List<String> failures = watch.listFailures().stream()
                 .map(failure -> "Not read: " + failure + ".")
                 .toList();
-        List<List<String>> inconclusiveRows = watch.requests().listInconclusive().stream()
-                .map(client -> List.of(
-                        client,
-                        "sent requests to an old broker that had replicas of new topics",
-                        "not judged: a client with the new list does so too"))
-                .toList();
+
         return new Measurement(
                 title,
                 watch.times().polled(),
                 method,
                 List.of("client", "observation", "decision"),
-                Stream.concat(rows.stream(), inconclusiveRows.stream()).toList(),
+                rows,
                 Stream.of(failures, blindSpots, BLIND_SPOTS)
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    private static String describeDecision(List<ClientObservation> observations) {
+        return observations.stream().anyMatch(ClientObservation::isNotRestarted)
+                ? "confirmed at the cutover"
+                : "no objection";
     }
 }

@@ -1,15 +1,18 @@
 package io.convoy.engine.kafka.cutover;
 
+import io.convoy.common.base.Texts;
 import io.convoy.engine.kafka.clients.ClientNames;
 import io.convoy.inventory.applications.ObservedClient;
 import io.convoy.migration.execution.notes.StepObjection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * One indication that a Kafka client still has the old brokers in its bootstrap list.
+ * One reason why a Kafka client is not known to have changed its bootstrap list.
  *
  * @param name the name under which the client is reported and can be exempted
  * @param description a phrase that tells the operator what was observed
@@ -19,35 +22,24 @@ record ClientObservation(String name, Kind kind, String description, ObservedCli
     private static final int MAX_OBJECTIONS = 100;
     private static final int MAX_DESCRIPTIONS = 20;
 
-    /**
-     * The kinds of indication.
-     *
-     * <ul>
-     * <li>{@code NOT_RESTARTED}: the client has been running since before clients were asked to switch.
-     * <li>{@code SENDS_REQUESTS}: the latest poll saw it send requests to an old broker.
-     * <li>{@code SENT_REQUESTS}: only an earlier poll did.
-     * <li>{@code REJOINED}: a consumer has a new member id, but may have only rejoined its group without a restart.
-     * <li>{@code UNTRACEABLE}: a restart cannot be observed, because the producer has no idempotence or its topics are gone.
-     * </ul>
-     */
     enum Kind {
+        /** The client has been running since before it was asked to switch. Only this is an objection. */
         NOT_RESTARTED,
-        SENDS_REQUESTS,
-        SENT_REQUESTS,
-        REJOINED,
-        UNTRACEABLE;
+        /** A correct client can look the same. */
+        UNKNOWN
+    }
 
-        /**
-         * Returns whether an observation of this kind stops being reported once the client is restarted with the new
-         * bootstrap list.
-         */
-        boolean isTransient() {
-            return this == NOT_RESTARTED || this == SENDS_REQUESTS;
-        }
+    static ClientObservation ofNotRestarted(String name, ObservedClient client) {
+        return new ClientObservation(name, Kind.NOT_RESTARTED, client.description() + " has not restarted", client);
+    }
 
-        boolean isRequest() {
-            return this == SENDS_REQUESTS || this == SENT_REQUESTS;
-        }
+    boolean isNotRestarted() {
+        return kind == Kind.NOT_RESTARTED;
+    }
+
+    static String describeNames(List<ClientObservation> observations) {
+        return Texts.abbreviateList(
+                observations.stream().map(ClientObservation::name).distinct().toList(), MAX_DESCRIPTIONS);
     }
 
     /**
@@ -59,6 +51,16 @@ record ClientObservation(String name, Kind kind, String description, ObservedCli
                 .limit(MAX_OBJECTIONS)
                 .map(client ->
                         StepObjection.waivable(ClientNames.TYPE, client.getKey(), describeAll(client.getValue())))
+                .toList();
+    }
+
+    /** Also objects if the producers could not be read. */
+    static List<StepObjection> toObjections(List<ClientObservation> observations, Optional<String> producerFailure) {
+        return Stream.concat(
+                        toObjections(observations).stream(),
+                        producerFailure.stream()
+                                .map(failure -> StepObjection.waivable(
+                                        ClientNames.TYPE, "(unobserved)", "Convoy cannot see all clients: " + failure)))
                 .toList();
     }
 

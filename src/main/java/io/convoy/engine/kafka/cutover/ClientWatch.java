@@ -6,10 +6,8 @@ import io.convoy.engine.kafka.clients.ClientSample;
 import io.convoy.engine.kafka.clients.GroupMember;
 import io.convoy.engine.kafka.clients.NonIdempotentWrites;
 import io.convoy.engine.kafka.clients.ProducerSample;
-import io.convoy.engine.kafka.clients.ProducerTrace;
 import io.convoy.engine.kafka.clients.RequestSample;
 import io.convoy.engine.kafka.cutover.ClientObservation.Kind;
-import io.convoy.engine.kafka.cutover.RequestLog.ClientSighting;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.inventory.applications.ObservedClient;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -29,8 +27,8 @@ import java.util.stream.Stream;
  * are asked to switch (the cutover) until those brokers stop.
  *
  * <p>A client cannot change its list while it runs, so a client that has not restarted still has its old list. A client
- * that restarts with the old list has to send a request to an old broker. The <em>quiet time</em> is the time for which
- * neither kind of client has been seen.
+ * that restarts with the old list has to send a request to an old broker. Correct clients send such requests too, so only
+ * their absence proves something. The <em>quiet time</em> is the time for which no client has been seen that has not restarted.
  *
  * @param untraceableTopics the topics that had non-idempotent producers at the first poll; Convoy cannot see such
  *     producers restart
@@ -78,14 +76,13 @@ record ClientWatch(
      * Starts tracking clients from a first sample, which must include the producers. The clients in it are taken to
      * have the old bootstrap list until they restart.
      */
-    static ClientWatch begin(
-            ClientSample sample, RequestLog.ReplicaHistory history, List<String> untraceableTopics, Instant now) {
+    static ClientWatch begin(ClientSample sample, List<String> untraceableTopics, Instant now) {
         return new ClientWatch(
                 new WatchTimes(now, now, now),
                 MemberWatch.begin(sample.members(), now),
                 ProducerWatch.begin(sample.producers().orElseThrow(), now),
                 untraceableTopics,
-                RequestLog.EMPTY.update(sample.requests(), history, now),
+                RequestLog.EMPTY.update(sample.requests(), now),
                 sample.requests().failures());
     }
 
@@ -97,7 +94,6 @@ record ClientWatch(
         ProducerSample noProducers = new ProducerSample(List.of(), Optional.empty());
         return begin(
                 new ClientSample(List.of(), Optional.of(noProducers), new RequestSample(Map.of(), List.of())),
-                (node, since) -> false,
                 List.of(),
                 now);
     }
@@ -109,12 +105,8 @@ record ClientWatch(
      *     which the old brokers count as unused
      * @param producerPause the time for which a silent producer still counts as running
      */
-    ClientWatch update(
-            ClientSample sample,
-            RequestLog.ReplicaHistory history,
-            Set<String> waivedClients,
-            Duration producerPause,
-            Instant now) {
+    ClientWatch update(ClientSample sample, Set<String> waivedClients, Duration producerPause, Instant now) {
+
         ClientWatch updated = new ClientWatch(
                 new WatchTimes(times.begun(), now, now),
                 members.update(sample.members(), times.polled()),
@@ -122,31 +114,31 @@ record ClientWatch(
                         .map(producerSample -> producers.update(producerSample, producerPause, now))
                         .orElse(producers),
                 untraceableTopics,
-                requests.update(sample.requests(), history, now),
+                requests.update(sample.requests(), now),
                 sample.requests().failures());
-        boolean isQuiet = updated.requestFailures.isEmpty()
-                && updated.listObservations().stream()
-                        .noneMatch(observation ->
-                                observation.kind().isTransient() && !waivedClients.contains(observation.name()));
-        return isQuiet
-                ? new ClientWatch(
-                        new WatchTimes(times.begun(), computeQuietSince(now), now),
-                        updated.members,
-                        updated.producers,
-                        untraceableTopics,
-                        updated.requests,
-                        List.of())
-                : updated;
+        if (updated.listRemaining(waivedClients).stream().anyMatch(ClientObservation::isNotRestarted)) {
+            return updated;
+        }
+        Instant quietSince =
+                times.quietSince().plus(measureUnobservedTime(times.polled(), measureVisibleTime(sample), now));
+        return new ClientWatch(
+                new WatchTimes(times.begun(), quietSince, now),
+                updated.members,
+                updated.producers,
+                untraceableTopics,
+                updated.requests,
+                updated.requestFailures);
     }
 
     ClientWatch withProducers(ProducerWatch newProducers) {
         return new ClientWatch(times, members, newProducers, untraceableTopics, requests, requestFailures);
     }
 
-    private Instant computeQuietSince(Instant now) {
-        return times.quietSince()
-                .plus(measureUnobservedTime(
-                        times.polled(), requests.hasIdleCounter() ? RATE_WINDOW : METRIC_RETENTION, now));
+    private Duration measureVisibleTime(ClientSample sample) {
+        if (!sample.requests().failures().isEmpty()) {
+            return Duration.ZERO;
+        }
+        return requests.hasIdleCounter() ? RATE_WINDOW : METRIC_RETENTION;
     }
 
     /** Returns the part of the time between two polls that the second cannot see. It prolongs a quiet time, but never restarts it. */
@@ -169,30 +161,32 @@ record ClientWatch(
     List<ClientObservation> listObservations() {
         List<ClientObservation> observations = new ArrayList<>();
         members.findNotRestarted()
-                .forEach(member -> observations.add(notRestarted(member.name(), member.toObservedClient())));
+                .forEach(member ->
+                        observations.add(ClientObservation.ofNotRestarted(member.name(), member.toObservedClient())));
         producers
                 .findNotRestarted()
-                .forEach(trace -> observations.add(notRestarted(trace.name(), trace.toObservedClient())));
-        requests.sightings().forEach((name, sighting) -> observations.add(observeRequests(name, sighting)));
+                .forEach(trace ->
+                        observations.add(ClientObservation.ofNotRestarted(trace.name(), trace.toObservedClient())));
+        requests.findSenders().forEach(name -> observations.add(observeRequests(name)));
         members.findRejoined()
                 .forEach(member -> observations.add(new ClientObservation(
                         member.name(),
-                        Kind.REJOINED,
+                        Kind.UNKNOWN,
                         member.describe() + " has restarted, or has only rejoined its group",
                         member.toObservedClient())));
         Stream.concat(untraceableTopics.stream(), producers.anonymous().stream().flatMap(AnonymousTopics::findTopics))
                 .distinct()
                 .forEach(topic -> observations.add(new ClientObservation(
                         ClientNames.ofTopic(topic),
-                        Kind.UNTRACEABLE,
-                        "producers without idempotence write to " + topic
-                                + ", and Convoy cannot see whether they have restarted",
+                        Kind.UNKNOWN,
+                        "producers without idempotence have written to " + topic
+                                + ", and their restarts leave no trace",
                         NonIdempotentWrites.toObservedClient(topic))));
         producers
                 .findForgotten()
                 .forEach(trace -> observations.add(new ClientObservation(
                         trace.name(),
-                        Kind.UNTRACEABLE,
+                        Kind.UNKNOWN,
                         trace.description() + " had not restarted when the brokers ceased to list it",
                         trace.toObservedClient())));
         observations.sort(Comparator.comparing(ClientObservation::kind)
@@ -201,13 +195,14 @@ record ClientWatch(
         return observations;
     }
 
-    private static ClientObservation notRestarted(String name, ObservedClient client) {
-        return new ClientObservation(
-                name, Kind.NOT_RESTARTED, client.description() + ", running since before the cutover", client);
+    List<ClientObservation> listRemaining(Set<String> waivedClients) {
+        return listObservations().stream()
+                .filter(observation -> !waivedClients.contains(observation.name()))
+                .toList();
     }
 
     /** Request metrics have no group. It is known if only the members of one group use the client id. */
-    ObservedClient identifySender(String name) {
+    private ObservedClient identifySender(String name) {
         List<GroupMember> namesakes = members.present().stream()
                 .map(MemberWatch.TrackedMember::member)
                 .filter(member -> member.name().equals(name))
@@ -217,38 +212,15 @@ record ClientWatch(
                 : ClientNames.toObservedClient(name);
     }
 
-    private ClientObservation observeRequests(String name, ClientSighting sighting) {
-        boolean isCurrent = sighting.last().equals(times.polled());
-        String brokers = MigrationBlocker.abbreviateList(sighting.brokers());
-        String requestText = isCurrent
-                ? " still sends requests to " + brokers
-                : " sent requests to " + brokers + ", last seen at " + DurationText.formatInstant(sighting.last());
-        List<String> startedClients = listStartedDuring(name, sighting);
+    private ClientObservation observeRequests(String name) {
+        String where = Optional.ofNullable(requests.sightings().get(name))
+                .map(sighting -> MigrationBlocker.abbreviateList(sighting.brokers()) + " until "
+                        + DurationText.formatInstant(sighting.last()))
+                .orElse("an old broker");
         return new ClientObservation(
                 name,
-                isCurrent ? Kind.SENDS_REQUESTS : Kind.SENT_REQUESTS,
-                "client " + name + requestText
-                        + (startedClients.isEmpty()
-                                ? ""
-                                : " (running, possibly with the old list: "
-                                        + MigrationBlocker.abbreviateList(startedClients) + ")"),
+                Kind.UNKNOWN,
+                "client " + name + " contacted " + where + ", as it may with either list",
                 identifySender(name));
-    }
-
-    /**
-     * Lists the consumers and producers that started at about the time when the named client sent requests to the old
-     * brokers. The list helps the operator to identify that client. Consumers are matched by client id where possible.
-     * Producers are matched only by time, because Kafka does not report their client ids or hosts.
-     */
-    private List<String> listStartedDuring(String name, ClientSighting sighting) {
-        Stream<String> consumers = members.findNew()
-                .filter(tracked ->
-                        ClientNames.isUser(name) || tracked.member().name().equals(name))
-                .filter(tracked -> !tracked.absentAt().isAfter(sighting.last()))
-                .map(tracked -> tracked.member().describe());
-        Stream<String> startedProducers = producers
-                .findStartedBetween(sighting.first().minus(RATE_WINDOW), sighting.last())
-                .map(ProducerTrace::description);
-        return Stream.concat(consumers, startedProducers).toList();
     }
 }

@@ -43,7 +43,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(4);
 
     /** A producer that has restarted is listed for up to twice this time. */
-    private static final Duration MAX_PRODUCER_INTERVAL = Duration.ofSeconds(20);
+    static final Duration MAX_PRODUCER_INTERVAL = Duration.ofSeconds(20);
 
     private static final int PRODUCER_PAUSES_PER_QUIET_TIME = 3;
     private static final int POLLS_PER_QUIET_TIME = 10;
@@ -63,16 +63,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
     public Outcome advance(LeaveClients step, StepContext context) {
         Set<String> waivedClients = ClientNames.listWaived(context);
         ClientWatch watch = observeClients(step, context);
-        List<ClientObservation> remaining = watch.listObservations().stream()
-                .filter(observation -> !waivedClients.contains(observation.name()))
-                .toList();
-        CutoverStatus status = new CutoverStatus(
-                step,
-                watch,
-                remaining,
-                watch.requests().listInconclusive().stream()
-                        .filter(client -> !waivedClients.contains(client))
-                        .toList());
+        CutoverStatus status = new CutoverStatus(step, watch, waivedClients);
         if (context.confirmation().isEmpty() && !status.isComplete()) {
             return status.toWaitingOutcome(context, pollInterval(step));
         }
@@ -89,7 +80,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
         context.notes().putMeasurement("clients/cutover", ClientMeasurements.ofCutover(watch, waivedClients));
         context.notes().putMeasurement("clients/restarts", ClientMeasurements.ofRestarts(watch));
         if (context.confirmation().isEmpty()) {
-            return status.toObservedCompletion(!waivedClients.isEmpty());
+            return status.toObservedCompletion();
         }
         ClientConfirmation.saveTo(context.notes(), watch);
         return status.toConfirmedCompletion(context.confirmation().get());
@@ -108,16 +99,15 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
                 .map(watch -> isProducerSampleDue(step, watch, context.now()))
                 .orElse(true);
         ClientSample sample = sampler.sampleClients(context.cluster(), step.brokers(), withProducers);
-        ReplicaPresence replicas = new ReplicaPresence(sampler, step.brokers(), context);
+
         return previousWatch
-                .map(watch -> watch.update(sample, replicas, waivedClients, producerPause(step), context.now()))
-                .orElseGet(() -> beginWatch(sample, replicas, context));
+                .map(watch -> watch.update(sample, waivedClients, producerPause(step), context.now()))
+                .orElseGet(() -> beginWatch(sample, context));
     }
 
-    private ClientWatch beginWatch(ClientSample sample, ReplicaPresence replicas, StepContext context) {
+    private ClientWatch beginWatch(ClientSample sample, StepContext context) {
         ClientWatch watch = ClientWatch.begin(
                 sample,
-                replicas,
                 sampler.findNonIdempotentWrites(context.cluster(), context.now())
                         .topics(),
                 context.now());
@@ -131,7 +121,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
         return !watch.producers().sampledAt().plus(interval).isAfter(now);
     }
 
-    private static Duration producerPause(LeaveClients step) {
+    static Duration producerPause(LeaveClients step) {
         return step.quiet().dividedBy(PRODUCER_PAUSES_PER_QUIET_TIME);
     }
 

@@ -22,7 +22,7 @@ record MemberWatch(Set<String> firstIds, Set<String> firstOrigins, List<TrackedM
     /**
      * A member that was present at the latest poll.
      *
-     * @param absentAt the time of the last poll at which this member was absent
+     * @param absentAt the time of the last poll at which this member was absent, which instances of 0.4.0 need
      */
     record TrackedMember(GroupMember member, Instant absentAt) {}
 

@@ -149,15 +149,9 @@ record ProducerWatch(
         return writing.stream().filter(trace -> findAppearance(trace).isEmpty());
     }
 
-    /**
-     * Finds the running producers that may have started between {@code from} and
-     * {@code to}.
-     */
-    Stream<ProducerTrace> findStartedBetween(Instant from, Instant to) {
-        return writing.stream().filter(trace -> findAppearance(trace)
-                .filter(appearance ->
-                        !appearance.after().isAfter(to) && !appearance.before().isBefore(from))
-                .isPresent());
+    /** Returns whether the producer was there before the first sample. */
+    boolean isFromBefore(ProducerTrace trace) {
+        return known.containsKey(trace.identity()) && findAppearance(trace).isEmpty();
     }
 
     private Optional<Appearance> findAppearance(ProducerTrace trace) {

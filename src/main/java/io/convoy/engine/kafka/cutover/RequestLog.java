@@ -3,13 +3,11 @@ package io.convoy.engine.kafka.cutover;
 import io.convoy.engine.kafka.clients.RequestSample;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param counters for each broker, the clients that had a request metric at the latest reading
  * @param sightings when and where each client's requests were seen, by client name
- * @param inconclusive the clients whose requests say nothing about their list, because the broker had replicas of new topics
+ * @param inconclusive further senders, which only 0.4.0 and older have stored apart
  */
 record RequestLog(
         Map<String, BrokerCounters> counters,
@@ -33,24 +31,8 @@ record RequestLog(
      */
     private static final Duration COUNTER_LIFETIME = Duration.ofMinutes(62);
 
-    /** The default time for which a client may remember a former leader ({@code metadata.max.age.ms}). */
-    private static final Duration METADATA_AGE = Duration.ofMinutes(5);
-
-    /** Tells whether an old broker has had replicas again. */
-    interface ReplicaHistory {
-        boolean hadReplicasSince(String node, Instant since);
-    }
-
-    /**
-     * One reading of a broker.
-     *
-     * @param directed the clients that came while the broker had replicas. They keep their connection afterwards, and use it for metadata requests.
-     */
-    record BrokerCounters(Instant readAt, Set<String> clients, Optional<Set<String>> directed) {
-
-        boolean wasDirected(String client, Instant now) {
-            return !provesNewRequest(client, now) && directed.orElse(Set.of()).contains(client);
-        }
+    /** One reading of a broker. */
+    record BrokerCounters(Instant readAt, Set<String> clients) {
 
         /**
          * Returns whether a request metric that the broker has now for the client proves a request since {@code
@@ -86,34 +68,24 @@ record RequestLog(
                 .anyMatch(client -> !sightings.containsKey(client));
     }
 
-    List<String> listInconclusive() {
-        return inconclusive.orElse(Set.of()).stream()
-                .filter(client -> !sightings.containsKey(client))
-                .sorted()
-                .toList();
+    Stream<String> findSenders() {
+        return Stream.concat(sightings.keySet().stream(), inconclusive.stream().flatMap(Set::stream))
+                .distinct();
     }
 
-    RequestLog update(RequestSample sample, ReplicaHistory history, Instant now) {
+    RequestLog update(RequestSample sample, Instant now) {
         Map<String, BrokerCounters> readings = new TreeMap<>(counters);
         Map<String, ClientSighting> newSightings = new TreeMap<>(sightings);
-        Set<String> newInconclusive = new TreeSet<>(listInconclusive());
         sample.counters().forEach((broker, clients) -> {
-            BrokerCounters previous =
-                    counters.getOrDefault(broker, new BrokerCounters(now, clients.keySet(), Optional.empty()));
-            Instant earliestRequest = Collections.max(List.of(previous.readAt(), now.minus(COUNTER_LIFETIME)));
-            Set<String> directed = new TreeSet<>();
+            BrokerCounters current = new BrokerCounters(now, Set.copyOf(clients.keySet()));
+            BrokerCounters previous = counters.getOrDefault(broker, current);
             clients.forEach((client, isRecent) -> {
-                boolean hasRequest = isRecent || previous.provesNewRequest(client, now);
-                if (previous.wasDirected(client, now)
-                        || (hasRequest && history.hadReplicasSince(broker, earliestRequest.minus(METADATA_AGE)))) {
-                    directed.add(client);
-                } else if (hasRequest) {
+                if (isRecent || previous.provesNewRequest(client, now)) {
                     newSightings.merge(client, new ClientSighting(List.of(broker), now, now), ClientSighting::merge);
                 }
             });
-            newInconclusive.addAll(directed);
-            readings.put(broker, new BrokerCounters(now, Set.copyOf(clients.keySet()), Optional.of(directed)));
+            readings.put(broker, current);
         });
-        return new RequestLog(readings, newSightings, Optional.of(newInconclusive));
+        return new RequestLog(readings, newSightings, inconclusive);
     }
 }

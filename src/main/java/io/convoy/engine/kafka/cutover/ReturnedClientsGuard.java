@@ -18,21 +18,19 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
-import io.convoy.migration.plan.model.KafkaStep.NameClients;
 import io.convoy.migration.plan.model.PlannedBroker;
 import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks once more, just before the old brokers are stopped, that no client still uses them to bootstrap. Days may have
+ * Checks once more, just before the old brokers are stopped, for producers that were only idle during the cutover. Days may have
  * passed since the clients were switched to the new brokers of the same cluster. No stored records are at risk here, so
  * an operator may exempt any client that this check reports.
  *
@@ -82,7 +80,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
     }
 
     /** Returns the completed cutover of the brokers that a forward step retires. */
-    static Optional<LeaveClients> findCutover(Step step, Position position) {
+    private static Optional<LeaveClients> findCutover(Step step, Position position) {
         return step instanceof RetireNodes retirement && position.direction() == Direction.FORWARD
                 ? position.completedSteps(LeaveClients.class)
                         .filter(cutover -> cutover.brokers().stream().anyMatch(broker -> retirement.nodes().stream()
@@ -115,37 +113,25 @@ public class ReturnedClientsGuard implements DeletionGuard {
         if (hasStopBegun) {
             return Optional.empty();
         }
-        Optional<Outcome> obstacle = checkClients(cutover, position, context);
+        Optional<Outcome> obstacle = checkClients(cutover, context);
         if (obstacle.isEmpty()) {
             context.notes().put(NOTE_KEY, new Clearance(context.now(), runningBrokers));
         }
         return obstacle;
     }
 
-    private Optional<Outcome> checkClients(LeaveClients cutover, Position position, StepContext context) {
+    private Optional<Outcome> checkClients(LeaveClients cutover, StepContext context) {
         Set<String> waivedClients = ClientNames.listWaived(context);
         ClientWatch watch = pollClients(cutover, context, waivedClients);
-        Optional<ClientConfirmation> confirmation = ClientConfirmation.find(context.notes());
-        Set<String> confirmedClients =
-                confirmation.map(ClientConfirmation::clients).orElse(Set.of());
-        // If an operator has confirmed the switch to the new brokers, ignore the clients that were reported then. Any
-        // other client blocks the step only if it sends a request to an old broker, not merely because it has not
-        // restarted: it may have been running, but idle, at the time of the confirmation.
-        List<ClientObservation> remaining = watch.listObservations().stream()
-                .filter(observation ->
-                        !waivedClients.contains(observation.name()) && !confirmedClients.contains(observation.name()))
-                .filter(observation ->
-                        confirmation.isEmpty() || observation.kind().isRequest())
-                .toList();
-        List<StepObjection> objections = new ArrayList<>(ClientObservation.toObjections(remaining));
-        boolean mustSeeAll = isCountingRequests(position)
-                && confirmation.filter(ClientConfirmation::includesUnobserved).isEmpty();
-        if (mustSeeAll && !watch.listFailures().isEmpty()) {
-            objections.add(StepObjection.waivable(
-                    ClientNames.TYPE,
-                    "(unobserved)",
-                    "Convoy cannot see all clients: " + MigrationBlocker.abbreviateList(watch.listFailures())));
-        }
+        // The operator's answer has accepted clients without a restart, as after a change of DNS records.
+        List<StepObjection> objections =
+                ClientConfirmation.find(context.notes()).isPresent()
+                        ? List.of()
+                        : ClientObservation.toObjections(
+                                watch.listRemaining(waivedClients).stream()
+                                        .filter(ClientObservation::isNotRestarted)
+                                        .toList(),
+                                watch.producers().failure());
         Optional<Outcome> obstacle = StepObjections.raise(
                 RunCode.CLIENTS_RETURNED,
                 context,
@@ -169,28 +155,12 @@ public class ReturnedClientsGuard implements DeletionGuard {
     private ClientWatch pollClients(LeaveClients cutover, StepContext context, Set<String> waivedClients) {
         ClientWatch earlier = ClientWatch.find(context.notes()).orElseGet(() -> ClientWatch.beginEmpty(context.now()));
         ClientSample sample = sampler.sampleClients(context.cluster(), cutover.brokers(), true);
-        ClientWatch watch = earlier.update(
-                sample,
-                new ReplicaPresence(sampler, cutover.brokers(), context),
-                waivedClients,
-                Duration.ZERO,
-                context.now());
+        ClientWatch watch = earlier.update(sample, waivedClients, Duration.ZERO, context.now());
+
         // Keep the stored producer sample, which was taken when clients were switched to the new brokers, instead of
         // replacing it. Every check then compares with that sample, so it reports even a producer that has written only
         // once since the switch.
         watch.withProducers(earlier.producers()).saveTo(context.notes());
         return watch;
-    }
-
-    /**
-     * Returns whether the run has set, and not yet removed, the dummy quota that makes brokers keep request metrics per
-     * client. A plan for a cluster without JMX access never sets it, and plans from earlier Convoy releases remove it
-     * before the old brokers are stopped.
-     */
-    private static boolean isCountingRequests(Position position) {
-        return position.completedSteps(NameClients.class)
-                .reduce((earlier, later) -> later)
-                .filter(NameClients::named)
-                .isPresent();
     }
 }

@@ -1,12 +1,9 @@
 package io.convoy.engine.kafka.partitions;
 
-import io.convoy.engine.kafka.clients.RefilledBrokers;
-import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.placement.AssignmentDecision;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,18 +16,8 @@ import java.util.Optional;
  */
 record FullScan(Instant startedAt, KafkaView view, AssignmentDecision decision, boolean isLate) {
 
-    /** Notes which emptied brokers have replicas again, and returns the memory with the current replica lag. */
-    ReassignmentMemory record(MovePartitions step, StepContext context, ReassignmentMemory memory) {
-        if (isLate) {
-            RefilledBrokers.record(
-                    context,
-                    view.partitions().stream()
-                            .flatMap(partition -> partition.replicas().assigned().stream())
-                            .map(BrokerId::value)
-                            .distinct()
-                            .filter(step.source()::contains)
-                            .toList());
-        }
+    /** Returns the memory with the current replica lag. */
+    ReassignmentMemory record(StepContext context, ReassignmentMemory memory) {
         long lagging = view.countLaggingPartitions();
         return memory.withLagBrake(memory.lagBrake()
                 .map(brake -> brake.addSample(lagging, context.now()))

@@ -160,7 +160,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                 .markAsLost(retiringBrokers)
                 .markAsLost(LostNode.listBrokerIds(context.notes()));
         FullScan scan = new FullScan(scanStart, view, loadDecision(step, context.run()), !retiringBrokers.isEmpty());
-        ReassignmentMemory stepMemory = scan.record(step, context, memory.get().orElse(ReassignmentMemory.EMPTY));
+        ReassignmentMemory stepMemory = scan.record(context, memory.get().orElse(ReassignmentMemory.EMPTY));
         memory.set(stepMemory);
         Outcome outcome = missingBrokers.addEvidence(runWithLatencyFeedback(
                 step,

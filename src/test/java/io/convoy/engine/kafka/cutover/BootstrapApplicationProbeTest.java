@@ -59,7 +59,8 @@ class BootstrapApplicationProbeTest {
         cluster.counters.put("invoices", false);
 
         assertThat(restartBilling()).isEqualTo(State.ACCEPTED);
-        assertThat(ScriptedClients.listObjectionNames(cluster.pollSplit(gate))).contains("client:invoices");
+        assertThat(ScriptedClients.listObjectionNames(cluster.pollSplit(gate)))
+                .doesNotContain("client:invoices", "application:billing");
     }
 
     @Test

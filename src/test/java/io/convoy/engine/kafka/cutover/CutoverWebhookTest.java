@@ -17,6 +17,7 @@ import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.review.TargetKeys;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -77,6 +78,17 @@ class CutoverWebhookTest {
 
         cluster.members.remove(1);
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void aJobThatRunsWhileTheWebhooksStepRestsIsSeen() {
+        cluster.checkBeforeWebhook();
+        cluster.counters.put("nightly-export", false);
+        cluster.restAtWebhook(Duration.ofMinutes(30));
+        cluster.counters.clear();
+        cluster.restAtWebhook(Duration.ofHours(1));
+
+        assertThat(cluster.poll().toString()).contains("unknown: nightly-export");
     }
 
     @Test

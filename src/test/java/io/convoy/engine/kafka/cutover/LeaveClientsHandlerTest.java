@@ -4,7 +4,6 @@ import static io.convoy.engine.kafka.cutover.ScriptedClients.listObjectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.kafka.clients.GroupMember;
-import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import java.time.Duration;
@@ -40,25 +39,19 @@ class LeaveClientsHandlerTest {
     }
 
     @Test
-    void aClientThatRestartsWithTheOldListIsRememberedWithItsHostAndItsProducers() {
+    void correctClientsRaiseNoObjectionWhateverTracesTheyLeave() {
         cluster.members.add(ORDERS);
+        cluster.producers.put("7", 1L);
+        cluster.nonIdempotentTopics.add("history");
         cluster.poll();
-        cluster.members.set(0, new GroupMember("orders-uuid-2", "billing", "orders", "10.0.0.2"));
+        cluster.members.set(0, new GroupMember("orders-uuid-2", "billing", "orders", "10.0.0.1"));
         cluster.producers.put("9", 1L);
-        cluster.counters.put("orders", true);
-        cluster.poll();
-        cluster.counters.put("orders", false);
-        cluster.pollBeyondQuietTime();
-        cluster.producers.put("9", 2L);
+        cluster.counters.putAll(Map.of("orders", true, "shop", true));
 
-        Outcome outcome = cluster.poll();
-
-        assertThat(needOf(outcome)).isEqualTo(OperatorRequest.Need.CONFIRMATION);
-        assertThat(StepObjections.listIn(outcome)).singleElement().satisfies(objection -> {
-            assertThat(objection.name()).isEqualTo("client:orders");
-            assertThat(objection.isLoss()).isFalse();
-            assertThat(objection.detail()).contains("dc-old-1", "10.0.0.2", "producer id 9");
-        });
+        assertThat(cluster.poll()).isInstanceOf(Outcome.Waiting.class);
+        assertAsksAbout("orders, shop, topic=history", cluster.pollBeyondQuietTime());
+        assertThat(cluster.pollWithConfirmation()).isInstanceOf(Outcome.Done.class);
+        assertThat(cluster.checkBeforeRetirement()).isEmpty();
     }
 
     @Test
@@ -68,7 +61,10 @@ class LeaveClientsHandlerTest {
         cluster.advanceTime(Duration.ofMinutes(20));
         cluster.counters.put("cron", false);
 
-        assertThat(listObjectionNames(cluster.pollBeyondQuietTime())).containsExactly("client:cron");
+        cluster.poll();
+        cluster.counters.clear();
+
+        assertAsksAbout("cron", cluster.pollBeyondQuietTime());
     }
 
     @Test
@@ -81,8 +77,7 @@ class LeaveClientsHandlerTest {
 
         Outcome outcome = cluster.pollBeyondQuietTime();
 
-        assertThat(needOf(outcome)).isEqualTo(OperatorRequest.Need.CONFIRMATION);
-        assertThat(listObjectionNames(outcome)).containsExactly("client:orders");
+        assertAsksAbout("orders", outcome);
     }
 
     @Test
@@ -98,7 +93,8 @@ class LeaveClientsHandlerTest {
 
         assertThat(listObjectionNames(outcome)).containsExactly("client:producer-id=7");
         assertThat(outcome.toString())
-                .contains("Not restarted: producer-id=7", "Unknown: orders, topic=clicks", "Restarted: producer-id=9");
+                .contains("Not restarted: producer-id=7", "unknown: orders, topic=clicks")
+                .doesNotContain("producer-id=9");
     }
 
     @Test
@@ -117,9 +113,8 @@ class LeaveClientsHandlerTest {
 
         Outcome outcome = cluster.pollBeyondQuietTime();
 
-        assertThat(needOf(outcome)).isEqualTo(OperatorRequest.Need.CONFIRMATION);
-        assertThat(listObjectionNames(outcome)).containsExactly("client:topic=clicks");
-        cluster.waiveObjections(outcome);
+        assertAsksAbout("topic=clicks", outcome);
+        cluster.waive("topic=clicks");
         assertThat(cluster.poll()).isInstanceOf(Outcome.Done.class);
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
     }
@@ -127,7 +122,7 @@ class LeaveClientsHandlerTest {
     @Test
     void aWaivedClientMayKeepSendingRequestsAndIsInTheEvidence() {
         cluster.counters.put("monitoring", true);
-        cluster.waiveObjections(cluster.poll());
+        cluster.waive("monitoring");
 
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
         assertThat(cluster.notes().listMeasurements().get(0).rows())
@@ -190,5 +185,11 @@ class LeaveClientsHandlerTest {
     private static OperatorRequest.Need needOf(Outcome outcome) {
         assertThat(outcome).isInstanceOf(Outcome.NeedsOperator.class);
         return ((Outcome.NeedsOperator) outcome).request().need();
+    }
+
+    private static void assertAsksAbout(String unknown, Outcome outcome) {
+        assertThat(needOf(outcome)).isEqualTo(OperatorRequest.Need.CONFIRMATION);
+        assertThat(listObjectionNames(outcome)).isEmpty();
+        assertThat(outcome.toString()).contains("unknown: " + unknown + ".");
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.engine.kafka.clients.GroupMember;
 import io.convoy.migration.execution.run.Outcome;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReturnedClientsGuardTest {
@@ -22,29 +23,26 @@ class ReturnedClientsGuardTest {
     }
 
     @Test
-    void objectsToAClientThatAskedAnOldBrokerAfterTheCutoverUntilItIsWaived() {
+    void aStoppedProducerIsNotReportedWhenOneOfItsTopicsIsDeleted() {
+        cluster.producers.put("7", 500L);
         cluster.pollBeyondQuietTime();
-        cluster.counters.put("nightly-export", false);
+        cluster.producers.put("7", 200L);
+        assertThat(cluster.checkBeforeRetirement()).isEmpty();
 
-        Outcome objection = cluster.checkBeforeRetirement().orElseThrow();
-        cluster.counters.clear();
-
-        assertThat(listObjectionNames(objection)).containsExactly("client:nightly-export");
-        assertThat(cluster.checkBeforeRetirement())
-                .as("after its counter has expired")
-                .isPresent();
-        cluster.waiveObjections(objection);
+        cluster.advanceTime(Duration.ofMinutes(1));
+        cluster.lastRecordTimestamp++;
+        cluster.waiveObjections(cluster.checkBeforeRetirement().orElseThrow());
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
     }
 
     @Test
-    void aCounterThatOutlivesItsHourProvesANewRequest() {
+    void aRequestAfterTheCutoverIsInTheEvidenceButNoObjection() {
         cluster.counters.put("reports", false);
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
         cluster.advanceTime(Duration.ofHours(2));
 
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
-                .containsExactly("client:reports");
+        assertThat(cluster.checkBeforeRetirement()).isEmpty();
+        assertThat(cluster.notes().listMeasurements().toString()).contains("client reports contacted");
     }
 
     @Test
@@ -61,21 +59,20 @@ class ReturnedClientsGuardTest {
     }
 
     @Test
-    void anAnswerCoversWhatWasKnownThenButNoNewClient() {
+    void anAnswerCoversClientsThatNeedNoRestart() {
         cluster.counters.put("monitoring", true);
         cluster.producers.put("7", 10L);
         cluster.pollWithConfirmation();
         cluster.producers.put("7", 11L);
         cluster.counters.put("nightly-export", false);
 
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
-                .containsExactly("client:nightly-export");
+        assertThat(cluster.checkBeforeRetirement()).isEmpty();
     }
 
     @Test
-    void aBrokerThatCannotBeReadIsAnObjectionUnlessTheAnswerCoveredThat() {
+    void producersThatCannotBeReadAreAnObjectionUnlessTheAnswerCoveredThat() {
         cluster.pollBeyondQuietTime();
-        cluster.jmxFailures.add("JMX of old-1 cannot be read");
+        cluster.producerFailure = Optional.of("not authorized");
         assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
                 .containsExactly("client:(unobserved)");
 
@@ -86,9 +83,10 @@ class ReturnedClientsGuardTest {
 
     @Test
     void keepsCheckingWhileAllBrokersRunAndStopsOnceOneHasStopped() {
+        cluster.producers.put("7", 10L);
         cluster.pollBeyondQuietTime();
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
-        cluster.counters.put("late", true);
+        cluster.producers.put("7", 11L);
         cluster.advanceTime(Duration.ofMinutes(1));
         assertThat(cluster.checkBeforeRetirement()).isPresent();
 
@@ -98,12 +96,11 @@ class ReturnedClientsGuardTest {
     }
 
     @Test
-    void withoutNotesOfTheCutoverOnlyRequestsCount() {
+    void withoutNotesOfTheCutoverEveryClientCountsAsRestarted() {
         cluster.members.add(new GroupMember("orders-uuid-2", "billing", "orders", "10.0.0.2"));
         cluster.producers.put("7", 10L);
         cluster.counters.put("reports", true);
 
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
-                .containsExactly("client:reports");
+        assertThat(cluster.checkBeforeRetirement()).isEmpty();
     }
 }

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.clients.NonIdempotentWrites;
 import io.convoy.engine.kafka.clients.ProducerSample;
 import io.convoy.engine.kafka.clients.ProducerTrace;
 import io.convoy.engine.kafka.clients.RequestSample;
+import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.engine.kafka.planning.TestKafkaPlans;
 import io.convoy.inventory.model.Cluster;
@@ -57,7 +58,7 @@ final class ScriptedClients implements ClientSampler {
     final List<String> nonIdempotentTopics = new ArrayList<>();
     final List<String> jmxFailures = new ArrayList<>();
     final Set<Integer> liveBrokers = new HashSet<>(Set.of(1, 2, 3, 4, 5, 6));
-    final Set<Integer> replicaHolders = new HashSet<>(Set.of(4, 5, 6));
+    boolean isUnreachable;
     long lastRecordTimestamp;
     boolean areProducersTransactional;
     Optional<String> producerFailure = Optional.empty();
@@ -88,6 +89,9 @@ final class ScriptedClients implements ClientSampler {
 
     @Override
     public ClientSample sampleClients(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers) {
+        if (isUnreachable) {
+            throw new UnreachableKafkaException("No broker answers");
+        }
         List<ProducerTrace> traces = producers.entrySet().stream()
                 .map(producer -> new ProducerTrace(
                         producer.getKey(),
@@ -109,11 +113,6 @@ final class ScriptedClients implements ClientSampler {
     @Override
     public Set<Integer> listLiveBrokers(Cluster cluster) {
         return liveBrokers;
-    }
-
-    @Override
-    public Set<Integer> listReplicaHolders(Cluster cluster) {
-        return replicaHolders;
     }
 
     @Override
@@ -160,13 +159,17 @@ final class ScriptedClients implements ClientSampler {
         return new LeaveClientsHandler(this).advance(step, context(confirmation));
     }
 
-    /** Lets time pass before the retirement, and calls the watcher once a minute, as the engine does while a run rests. */
-    void rest(Duration duration) {
-        Position position = new Position(plan, indexOf(RetireNodes.class), Direction.FORWARD);
-        for (long minute = 0; minute < duration.toMinutes(); minute++) {
-            advanceTime(Duration.ofMinutes(1));
-            new RefilledBrokersWatcher(this).watch(position, context(Optional.empty()));
-        }
+    /** Lets time pass at the cutover webhook, and calls the watcher as the engine does while a run rests. */
+    void restAtWebhook(Duration duration) {
+        advanceTime(duration);
+        new RestingCutoverWatcher(new LeaveClientsHandler(this))
+                .watch(new Position(plan, indexOf(Webhook.class), Direction.FORWARD), context(Optional.empty()));
+    }
+
+    Optional<Outcome> checkBeforeUndo(Class<? extends Step> type) {
+        advanceTime(Duration.ofSeconds(20));
+        return new RollbackClientCheck(this)
+                .check(new Position(plan, indexOf(type), Direction.BACK), context(Optional.empty()));
     }
 
     /** Checks the guards as the engine does before it polls the step that stops the old brokers. */
@@ -177,6 +180,10 @@ final class ScriptedClients implements ClientSampler {
                         plan.steps().get(index).apply(),
                         new Position(plan, index, Direction.FORWARD),
                         context(Optional.empty()));
+    }
+
+    void waive(String client) {
+        Waiver.save(notes, new Waiver(StepObjection.waivable("client", client, "test"), "test", "test", now));
     }
 
     void waiveObjections(Outcome outcome) {

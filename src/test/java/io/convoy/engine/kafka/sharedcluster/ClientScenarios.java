@@ -14,7 +14,6 @@ import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.cutover.BootstrapApplicationProbe;
 import io.convoy.engine.kafka.cutover.LeaveClientsHandler;
 import io.convoy.engine.kafka.cutover.ReturnedClientsGuard;
-import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.twoclusters.LabSteps;
 import io.convoy.inventory.applications.Application;
 import io.convoy.lab.kafkaclients.KafkaWitness;
@@ -102,17 +101,17 @@ final class ClientScenarios implements AutoCloseable {
         LeaveClientsHandler handler = new LeaveClientsHandler(rig.connections(), metricsReader);
         Outcome pendingOutcome;
         try (OldClients clients = OldClients.startConsumer(OLD_SERVERS, KafkaWitness.TOPIC)) {
-            rig.pollUntil(
-                    handler,
-                    step,
-                    reportsProgress("consumer forgotten of group reports at 127.0.0.1, running since before"));
+            rig.pollUntil(handler, step, outcome -> listObjectionNames(outcome).contains("client:forgotten"));
             assertOneApplicationIsProvenWhileAnotherLags(handler, step, moveOtherClients);
             clients.rejoin();
             OldClients.produceRecord(OLD_SERVERS, "load-1");
             rig.continueUntil(
                     handler,
                     step,
-                    reportsProgress("forgotten of group reports at 127.0.0.1 has restarted, or has only rejoined"));
+                    outcome -> !listObjectionNames(outcome).contains("client:forgotten")
+                            && reportsProgress("forgotten")
+                                    .and(reportsProgress("unconfigured"))
+                                    .test(outcome));
 
             pendingOutcome = rig.continueUntil(
                     handler, step, outcome -> outcome instanceof Outcome.Done || awaitsAnswer(outcome));
@@ -120,20 +119,20 @@ final class ClientScenarios implements AutoCloseable {
 
         assertThat(listObjectionNames(pendingOutcome))
                 .as("after the quiet time")
-                .contains("client:unconfigured", "client:forgotten", "client:topic=" + ACKS_1_TOPIC);
-        Outcome finalOutcome = rig.continueUntil(handler, step, this::waiveUntilDone);
-        assertThat(finalOutcome.toString())
-                .contains("No request of a client was seen at the 3 brokers of dc_old", "except for waived");
+                .isEmpty();
+        assertThat(pendingOutcome.toString()).contains("unconfigured", "forgotten", "topic=" + ACKS_1_TOPIC);
+
+        rig.continueUntil(new AnsweredCutover(handler), step, this::waiveUntilDone);
         assertThat(BrokerLatencyReadings.readLatency(rig.cluster(), rig.connections(), metricsReader))
                 .as("the latency of the witness's producers")
                 .hasValueSatisfying(latency -> assertThat(latency.p99()).isPositive());
     }
 
     /**
-     * Asserts that late clients block the retirement until they are waived. One client is counted by its client id, the
+     * Asserts that late clients are in the evidence of the retirement. One client is counted by its client id, the
      * other by its user, which has a request quota.
      */
-    void assertBrokersStopOnlyAfterLateClientsAreWaived(StepHandler<RetireNodes, ?> retireHandler) throws Exception {
+    void assertBrokersStopAndLateClientsAreRecorded(StepHandler<RetireNodes, ?> retireHandler) throws Exception {
         RetireNodes step = steps.findStep("retire-dc_old", RetireNodes.class);
         int index =
                 steps.plan().steps().stream().map(PlannedStep::apply).toList().indexOf(step);
@@ -141,25 +140,24 @@ final class ClientScenarios implements AutoCloseable {
                 retireHandler,
                 new Position(steps.plan(), index, Direction.FORWARD),
                 new ReturnedClientsGuard(rig.connections(), metricsReader));
-        // Broker 1 has a replica again, so a request to it would prove nothing.
-        String emptyBroker = TestKafka.SOURCE.addresses().get(1) + ":" + MigrationNodes.DEFAULT_PORT;
-        OldClients.produceRecord("load-1", Map.of("bootstrap.servers", emptyBroker, "client.id", "nightly-export"));
 
-        Outcome firstOutcome = rig.pollUntil(guardedHandler, step, outcome -> true);
-
-        assertThat(listObjectionNames(firstOutcome))
-                .contains("client:nightly-export")
-                .doesNotContain("client:unconfigured");
+        OldClients.produceRecord("load-1", Map.of("bootstrap.servers", OLD_SERVERS, "client.id", "nightly-export"));
 
         setUserQuota(1_000_000.0);
-        rig.continueUntil(guardedHandler, step, outcome -> {
-            OldClients.produceRecord(OLD_SERVERS, "load-1");
-            return listObjectionNames(outcome).contains("client:user=ANONYMOUS");
-        });
+        rig.pollUntil(
+                new LeaveClientsHandler(rig.connections(), metricsReader),
+                steps.findStep("cutover", LeaveClients.class),
+                outcome -> {
+                    OldClients.produceRecord(OLD_SERVERS, "load-1");
+                    return reportsProgress("user=ANONYMOUS").test(outcome);
+                });
         setUserQuota(null);
-        assertThat(rig.readView().brokers()).hasSize(6);
 
-        rig.continueUntil(guardedHandler, step, this::waiveUntilDone);
+        rig.pollUntil(guardedHandler, step, outcome -> {
+            assertThat(listObjectionNames(outcome)).noneMatch(name -> name.startsWith("client:"));
+            return waiveUntilDone(outcome);
+        });
+        assertThat(rig.notes().listMeasurements().toString()).contains("nightly-export", "user=ANONYMOUS");
     }
 
     void assertQuotaIsRemoved() {
@@ -236,5 +234,23 @@ final class ClientScenarios implements AutoCloseable {
     public void close() {
         admin.close(Duration.ZERO);
         metricsReader.close();
+    }
+
+    private record AnsweredCutover(LeaveClientsHandler handler) implements StatelessHandler<LeaveClients> {
+        @Override
+        public Outcome advance(LeaveClients step, StepContext context) {
+            return handler.advance(
+                    step,
+                    new StepContext(
+                            context.run(),
+                            context.step(),
+                            context.direction(),
+                            context.cluster(),
+                            1,
+                            context.now(),
+                            context.attemptStarted(),
+                            Optional.of("checked"),
+                            context.notes()));
+        }
     }
 }

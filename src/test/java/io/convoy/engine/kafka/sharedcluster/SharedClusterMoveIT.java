@@ -247,7 +247,7 @@ class SharedClusterMoveIT {
 
     @Test
     @Order(9)
-    void clientsThatKeepTheOldBootstrapListAreRememberedUntilTheyAreWaived() {
+    void clientsThatKeepTheOldBootstrapListAreRememberedUntilTheAnswer() {
         witness.beginPhase("cutover");
         clients.assertCutoverRemembersClientsWithTheOldList(() -> {
             witness.cutOver(DESTINATION.bootstrapServers());
@@ -263,7 +263,7 @@ class SharedClusterMoveIT {
 
     @Test
     @Order(11)
-    void theOldBrokersLeaveWhenLateClientsAreWaivedAndNothingOfThemIsLeft() throws Exception {
+    void theOldBrokersLeaveAndNothingOfThemIsLeft() throws Exception {
         witness.beginPhase("retirement");
         recreateTopic(1, 4, 5);
         BrokerMembership membership = new BrokerMembership(
@@ -271,7 +271,7 @@ class SharedClusterMoveIT {
                 rig.newReassignmentHandler(),
                 new ProvisionerSelector(TestLab::provisioner),
                 new FakeHosts());
-        clients.assertBrokersStopOnlyAfterLateClientsAreWaived(
+        clients.assertBrokersStopAndLateClientsAreRecorded(
                 RetireHandlerFactory.create(TestLab.provisioner(), membership, run -> changes("retire-dc_old")));
 
         rig.completeStep(

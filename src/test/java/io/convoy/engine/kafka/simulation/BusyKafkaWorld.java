@@ -251,13 +251,7 @@ final class BusyKafkaWorld implements LongMoveWorld {
                         .map(run -> run.state().reason())
                         .orElse(""))
                 .as("no correct client is reported, and no poll fails")
-                .doesNotContain(
-                        "sends requests",
-                        "sent requests",
-                        "may still depend",
-                        "stopped advancing",
-                        "next try",
-                        "No further partition");
+                .doesNotContain("may still depend", "stopped advancing", "next try", "No further partition");
     }
 
     /** Adds up to a tenth of a copy's time to a poll. That saves processor time, and makes the move somewhat slower. */

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.simulation;
 
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Compares the list of an undisturbed cutover with the clients, once Convoy has had a few samples since their restarts. */
 final class ClientListInvariant {
@@ -39,9 +41,11 @@ final class ClientListInvariant {
         }
         Set<String> accused = new TreeSet<>(listNames("Not restarted", message));
         for (RandomClient client : clients.all) {
-            String status = client.usesLibrdkafka ? "Unknown" : client.restarts > 0 ? "Restarted" : "Not restarted";
+            String status = client.usesLibrdkafka ? "unknown" : "Not restarted";
             boolean isVisible = !client.isProducer || (client.isBusy() && kafka.isAtLeast("2.8"));
-            if (isVisible && !listNames(status, message).contains(nameOf(client))) {
+            if (isVisible
+                    && (client.usesLibrdkafka || client.restarts == 0)
+                    && !listNames(status, message).contains(nameOf(client))) {
                 throw Invariant.PROTECTION.violated(
                         "client-not-listed", client.name + " is not listed as '" + status + "': " + message);
             }
@@ -51,6 +55,19 @@ final class ClientListInvariant {
         }
         if (!accused.isEmpty()) {
             throw Invariant.AUTONOMY.violated("restarted-client-named", accused + " have restarted: " + message);
+        }
+    }
+
+    /** Requires that no objection names a client that has restarted, or whose restart cannot be seen. */
+    void checkObjections(List<StepObjection> objections) {
+        for (StepObjection objection : objections) {
+            if (objection.name().startsWith("client:topic=")
+                    || clients.all.stream()
+                            .anyMatch(client -> client.restarts > 0
+                                    && Stream.of(client.name, nameOf(client))
+                                            .anyMatch(name -> objection.name().equals("client:" + name)))) {
+                throw Invariant.AUTONOMY.violated("correct-client-objected", objection.toString());
+            }
         }
     }
 

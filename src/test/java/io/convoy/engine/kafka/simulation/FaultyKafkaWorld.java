@@ -1,8 +1,10 @@
 package io.convoy.engine.kafka.simulation;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KafkaStep;
@@ -114,6 +116,7 @@ final class FaultyKafkaWorld implements World {
                             partition.leader != partition.replicas.get(0) && !partition.isBeingReassigned())
                     .forEach(VirtualPartition::electPreferredLeader);
         }
+        clients.refreshMetadata();
         operator.orElseThrow().noticeFailingClients();
     }
 
@@ -142,8 +145,29 @@ final class FaultyKafkaWorld implements World {
     @Override
     public void act(Position position) {
         if (position.plan().steps().get(position.step()).apply() instanceof KafkaStep.LeaveClients) {
-            operator.orElseThrow().restartClients(position.direction() == RunState.Direction.FORWARD);
+            boolean isForward = position.direction() == RunState.Direction.FORWARD;
+            operator.orElseThrow()
+                    .restartClients(
+                            clients.all.stream()
+                                    .filter(client -> isForward || !isForgottenInRollback(client))
+                                    .toList(),
+                            isForward);
         }
+    }
+
+    /** The rollback's question is answered with yes without this client. After another fault, brokers may not show it. */
+    private boolean isForgottenInRollback(RandomClient client) {
+        return shape.isForgottenInRollback(client)
+                && (!client.isProducer || kafka.isAtLeast("2.8"))
+                && (invariants.listFaults().equals(Set.of("rollback"))
+                        || clientList.isListedAsNotRestarted(
+                                client,
+                                findRequest().map(OperatorRequest::instructions).toString()));
+    }
+
+    private Optional<OperatorRequest> findRequest() {
+        RunService runs = beans.get(RunService.class);
+        return runs.find(operator.orElseThrow().convoy().id()).flatMap(runs::findRequest);
     }
 
     @Override
@@ -153,6 +177,15 @@ final class FaultyKafkaWorld implements World {
 
     @Override
     public boolean followRemedy(String message, SimulatedConvoy convoy) {
+        if (message.contains("The new brokers keep running")) {
+            operator.orElseThrow()
+                    .restartClients(
+                            clients.all.stream()
+                                    .filter(client -> clientList.isListedAsNotRestarted(client, message))
+                                    .toList(),
+                            false);
+            return true;
+        }
         return operator.orElseThrow().followRemedy(message);
     }
 
@@ -169,7 +202,10 @@ final class FaultyKafkaWorld implements World {
         if (message.contains("samples the clients")) {
             changedAt = VirtualTime.now();
         }
-        if (isAtCutover && (message.contains("Clients that have not left") || message.contains("No client "))) {
+        if (haveOwnersBeenAsked && invariants.listFaults().isEmpty()) {
+            findRequest().map(OperatorRequest::listObjections).ifPresent(clientList::checkObjections);
+        }
+        if (isAtCutover && (message.contains("with the new bootstrap servers") || message.contains("No client "))) {
             followCutover(message);
         }
     }
@@ -212,7 +248,7 @@ final class FaultyKafkaWorld implements World {
     /** The cutover needs several samples within its quiet time. */
     @Override
     public Duration longestSkip() {
-        return isAtCutover ? Duration.ofSeconds(110) : Duration.ofMinutes(10);
+        return isAtCutover && !shape.hasLongQuietTime() ? Duration.ofSeconds(110) : Duration.ofMinutes(10);
     }
 
     @Override

@@ -44,6 +44,9 @@ final class RandomClients implements ClientState {
     /** Describes records that a group has passed over. */
     Optional<String> skip = Optional.empty();
 
+    /** Whether running clients refresh their metadata at brokers that lead nothing, as real ones may with either bootstrap list. */
+    boolean asksAnyBroker;
+
     private final VirtualKafka kafka;
     private final Random random;
     private long advancedToMillis = VirtualTime.currentTimeMillis();
@@ -99,6 +102,14 @@ final class RandomClients implements ClientState {
                     isCutOff ? client.cutOffSince.or(() -> Optional.of(getAdvancedTo())) : Optional.empty();
         }
         advancedToMillis = now;
+    }
+
+    void refreshMetadata() {
+        kafka.brokers.values().stream()
+                .filter(broker -> asksAnyBroker && !broker.isNew && broker.isResponding() && !kafka.quotas.isEmpty())
+                .findFirst()
+                .ifPresent(broker ->
+                        all.forEach(client -> client.lastRequestsByHost.put(broker.address, VirtualTime.now())));
     }
 
     /** A client begins with a request to one of its bootstrap servers. */

@@ -39,7 +39,8 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
     private static final Choice MEGABYTES = Choice.of("megabytes", 20, 200, 600);
     private static final Choice THROTTLE = Choice.of("throttle", "none", "20MiB");
     private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "none", "7d");
-    private static final Choice CLIENTS_QUIET = Choice.of("clientsQuiet", "none", "none", "none", "25h");
+    private static final Choice CLIENTS_QUIET =
+            Choice.of("clientsQuiet", "none", "none", "none", "none", "none", "25h");
     private static final Choice NODE_STATES = Choice.of("node-states", "provider", "ports");
     private static final Choice JMX = Choice.of("jmx", "yes", "yes", "no");
     private static final Choice AUDIT_TRAFFIC = Choice.of("audit", "idle", "idle", "idle", "sparse");
@@ -57,6 +58,9 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
             Choice.of("librdkafka", "none", "none", "none", "none", "healthy", "firewalled", "one-of-two-firewalled");
     private static final Choice RESTARTED_EARLY =
             Choice.of("restarted-early", "none", "none", "none", "all", "all-but-one");
+    private static final Choice FORGOTTEN_IN_ROLLBACK =
+            Choice.of("forgotten-in-rollback", "none", "orders-reader", "orders-writer1");
+    private static final Choice METADATA_REQUESTS = Choice.of("metadata-requests", "bootstrap", "any-broker");
     private static final Choice LEADER_REBALANCE = Choice.of("leader-rebalance", false, true);
 
     private static final String ENTRY = """
@@ -92,6 +96,8 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                                 FIREWALLED,
                                 LIBRDKAFKA,
                                 RESTARTED_EARLY,
+                                FORGOTTEN_IN_ROLLBACK,
+                                METADATA_REQUESTS,
                                 LEADER_REBALANCE))
                 .toList();
     }
@@ -106,6 +112,14 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
         return clients.all.stream()
                 .filter(client -> !options.is(RESTARTED_EARLY, "none") && !forgotten.equals(Optional.of(client)))
                 .toList();
+    }
+
+    boolean isForgottenInRollback(RandomClient client) {
+        return options.is(FORGOTTEN_IN_ROLLBACK, client.name);
+    }
+
+    boolean hasLongQuietTime() {
+        return !options.is(CLIENTS_QUIET, "none");
     }
 
     boolean rebalancesLeaders() {
@@ -235,6 +249,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                 .partitions()
                 .forEach(partition -> partition.size = (long) options.number(MEGABYTES) << 20);
         kafka.createTopic("audit", 1, 3);
+        clients.asksAnyBroker = options.is(METADATA_REQUESTS, "any-broker");
         clients.addApplication("orders", 1, BUSY, BUSY);
         if (options.is(AUDIT_TRAFFIC, "sparse")) {
             clients.addApplication("audit", 6, SPARSE, BUSY);

@@ -39,16 +39,14 @@ final class NewTopicScenario {
                 handler, new LateReplicaTask(rig.connections(), rig.newReassignmentHandler()), position);
         Supplier<Outcome> poll = () -> {
             Outcome outcome = rig.continueUntil(watched, cutover, any -> true);
-            assertThat(outcome.toString()).doesNotContain("client " + TopicChurn.CLIENT_ID);
+            assertThat(outcome.toString()).doesNotContain("client:" + TopicChurn.CLIENT_ID);
             return outcome;
         };
         try (TopicChurn churn = new TopicChurn(Map.of("bootstrap.servers", destination.bootstrapServers()))) {
             await().atMost(Duration.ofMinutes(5))
-                    .until(() -> poll.get()
-                                    .toString()
-                                    .matches(".*say nothing about their bootstrap list: .*" + TopicChurn.CLIENT_ID
-                                            + ".*")
-                            && churn.haveLeft(3, source.addresses()));
+                    .until(() ->
+                            poll.get().toString().matches(".*Bootstrap list unknown: .*" + TopicChurn.CLIENT_ID + ".*")
+                                    && churn.haveLeft(3, source.addresses()));
             churn.stop();
             await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
                 assertThat(poll.get()).isNotInstanceOf(Outcome.Failed.class);

@@ -266,11 +266,11 @@ class ZooKeeperMoveIT {
         BrokerMetricsReader beans = new BrokerMetricsReader();
         LeaveClientsHandler proof = new LeaveClientsHandler(rig.connections(), beans);
 
-        rig.pollUntil(proof, step, reportsProgress("of group witness at 127.0.0.1, running since before the cutover"));
+        rig.pollUntil(proof, step, reportsProgress("Not restarted: consumer-witness"));
         OldClients.produceRecord(SOURCE.bootstrapServers(), "load-1");
-        rig.continueUntil(proof, step, reportsProgress("client unconfigured still sends requests to dc-old-"));
+        rig.continueUntil(proof, step, reportsProgress("unconfigured"));
         witness.cutOver(DESTINATION.bootstrapServers());
-        rig.continueUntil(proof, step, reportsProgress("running since before").negate());
+        rig.continueUntil(proof, step, reportsProgress("Not restarted").negate());
         NewTopicScenario.assertTopicsLeaveAndTheirClientIsNotReported(rig, steps, proof, SOURCE, DESTINATION);
         rig.completeStep(
                 new NameClientsHandler(rig.connections()), steps.findStep("forget-clients", NameClients.class));
