@@ -13,6 +13,7 @@ import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedNode;
+import io.quarkus.arc.All;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
  * <ol>
  *   <li>its address resolves as it did, and no cluster or target of the inventory has it;
  *   <li>no server answers on its ports;
+ *   <li>the moved cluster has not come to use it again;
  *   <li>the provisioner reports it as stopped with the run's {@linkplain NodeOrder#mark() mark}.
  * </ol>
  *
@@ -45,21 +47,33 @@ final class KeptNodeDeleter implements OldDataDeleter {
     private final Supplier<List<Cluster>> inventory;
     private final HostResolver resolver;
     private final PortProbe portProbe;
+    private final List<NodeMembershipCheck> membershipChecks;
 
     /** The nodes whose deletion was ordered. After a failed deletion, a provisioner may no longer report their marks. */
     record OrderedDeletions(Set<String> nodes) {}
 
     @Inject
     KeptNodeDeleter(
-            ProvisionerSelector provisioners, InventoryStore inventory, HostResolver resolver, PortProbe portProbe) {
-        this(provisioners, () -> QuarkusTransaction.requiringNew().call(inventory::listClusters), resolver, portProbe);
+            ProvisionerSelector provisioners,
+            InventoryStore inventory,
+            HostResolver resolver,
+            PortProbe portProbe,
+            @All List<NodeMembershipCheck> membershipChecks) {
+        this(
+                provisioners,
+                () -> QuarkusTransaction.requiringNew().call(inventory::listClusters),
+                resolver,
+                portProbe,
+                membershipChecks);
     }
 
     KeptNodeDeleter(
             ProvisionerSelector provisioners,
             Supplier<List<Cluster>> inventory,
             HostResolver resolver,
-            PortProbe portProbe) {
+            PortProbe portProbe,
+            List<NodeMembershipCheck> membershipChecks) {
+        this.membershipChecks = membershipChecks;
         this.provisioners = provisioners;
         this.inventory = inventory;
         this.resolver = resolver;
@@ -91,6 +105,11 @@ final class KeptNodeDeleter implements OldDataDeleter {
                 }
                 NodeOrder order = NodeOrder.of(cluster.before(), step, node)
                         .withMarkOf(cluster.run().id());
+                Optional<String> use = findUse(cluster.after(), step, node);
+                if (use.isPresent()) {
+                    return new CheckResult.Failed(
+                            node.name() + " was not deleted: " + use.get(), evidence, Optional.empty());
+                }
                 ProvisionState state = deleteNode(order, KeptNode.find(notes, node), usedAddresses, context);
                 states.add(state);
                 evidence.add(node.name() + describe(state));
@@ -106,6 +125,13 @@ final class KeptNodeDeleter implements OldDataDeleter {
         return deleted == states.size()
                 ? new CheckResult.Done(summary, evidence)
                 : new CheckResult.Failed(summary + ". " + MANUAL_REMEDY, evidence, Optional.empty());
+    }
+
+    private Optional<String> findUse(Cluster cluster, RetireNodes step, PlannedNode node) {
+        return membershipChecks.stream()
+                .filter(check -> check.supportsSoftware(step.software()))
+                .flatMap(check -> check.findUseOfKeptNode(cluster, node).stream())
+                .findFirst();
     }
 
     private ProvisionState deleteNode(

@@ -1,5 +1,6 @@
 package io.convoy.migration.provision;
 
+import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
@@ -45,6 +46,15 @@ public interface NodeMembershipCheck {
      * stop the nodes while keeping their disks, so it is called only after every other check has passed.
      */
     default Optional<Outcome> withdrawNodes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns why the cluster needs a node that a finished run has stopped and kept. An operator may have started it since.
+     *
+     * @param cluster the inventory's entry after the move
+     */
+    default Optional<String> findUseOfKeptNode(Cluster cluster, PlannedNode node) {
         return Optional.empty();
     }
 }

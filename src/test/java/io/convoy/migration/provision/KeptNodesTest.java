@@ -2,6 +2,7 @@ package io.convoy.migration.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.Stubs;
 import io.convoy.common.base.FakeHosts;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
@@ -68,6 +69,17 @@ class KeptNodesTest {
                 .doesNotContainIgnoringCase("delete"));
         assertThat(retire(Optional.of("disabled"))).isInstanceOf(Outcome.Done.class);
         assertDeletionIsRefused();
+    }
+
+    @Test
+    void aNodeThatItsClusterUsesAgainIsNotDeleted() {
+        retire(Optional.empty());
+        NodeMembershipCheck inUse = Stubs.create(
+                NodeMembershipCheck.class,
+                (method, arguments) -> method.equals("supportsSoftware") ? true : Optional.of("it has replicas"));
+
+        assertThat(delete(inUse)).isInstanceOf(CheckResult.Failed.class);
+        assertThat(machine.state).isInstanceOf(ProvisionState.Stopped.class);
     }
 
     @Test
@@ -146,9 +158,13 @@ class KeptNodesTest {
                                 notes));
     }
 
-    private CheckResult delete() {
+    private CheckResult delete(NodeMembershipCheck... checks) {
         return new KeptNodeDeleter(
-                        new ProvisionerSelector(() -> machine), () -> inventory, hosts, (address, port) -> ports)
+                        new ProvisionerSelector(() -> machine),
+                        () -> inventory,
+                        hosts,
+                        (address, port) -> ports,
+                        List.of(checks))
                 .delete(item, notes);
     }
 

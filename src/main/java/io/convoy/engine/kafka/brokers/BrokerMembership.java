@@ -169,6 +169,29 @@ public final class BrokerMembership implements NodeMembershipCheck {
                 .map(outcome -> extendPollDelay(outcome, liveBrokers.brokers().size()));
     }
 
+    /** Only the nodes of a shared cluster have ids. A start for a forgotten client registers such a broker again, which this undoes. */
+    @Override
+    public Optional<String> findUseOfKeptNode(Cluster cluster, PlannedNode node) {
+        return node.number().map(BrokerId::new).flatMap(broker -> {
+            LiveCluster liveCluster = connections.getCluster(cluster);
+            if (readLiveBrokers(liveCluster).findBroker(broker.value()).isPresent()) {
+                return Optional.of("broker " + broker + " is running");
+            }
+            if (countReplicas(liveCluster).containsKey(broker)) {
+                return Optional.of("broker " + broker
+                        + " has replicas again, so do not delete it. Start it, and reassign them first");
+            }
+            if (liveCluster
+                    .readQuorum()
+                    .filter(quorum -> quorum.voterIds().contains(broker.value()))
+                    .isPresent()) {
+                return Optional.of("controller " + broker + " votes again. Remove it from the quorum first");
+            }
+            liveCluster.unregisterBroker(broker);
+            return Optional.empty();
+        });
+    }
+
     /**
      * Raises the delay before the step's next poll to a minimum that grows with the number of brokers. Each poll reads
      * every partition, and polling may go on for an hour while an operator stops the brokers.

@@ -10,6 +10,7 @@ import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.reassignment.CopyWorkload;
 import io.convoy.engine.kafka.reassignment.CrossSiteCopyMode;
 import io.convoy.engine.kafka.reassignment.ReassignmentPreview;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.GeneralStep;
@@ -272,12 +273,19 @@ public final class SharedClusterPlanBuilder {
                         "point-of-no-return",
                         "Give up the brokers of " + source,
                         new PointOfNoReturn("From here on the brokers of " + source
-                                + " are stopped and their disks are deleted. A client that is switched off now must"
+                                + (findKeepOldData(migration).isPresent()
+                                        ? " are stopped"
+                                        : " are stopped and their disks are deleted")
+                                + ". A client that is switched off now must"
                                 + " not come back with only their addresses."),
                         OPERATOR_DURATION)
                 .withReason("Their partitions have moved, but going back would mean creating the brokers again.")
                 .notUndone("This is the point of no return.")
                 .withTimeLimit(OPERATOR_TIMEOUT);
+    }
+
+    private static Optional<Duration> findKeepOldData(SharedClusterMigration migration) {
+        return Provisioning.of(migration.nodes().cluster()).keepOldData();
     }
 
     private static StepDraft retireStep(SharedClusterMigration migration) {
@@ -287,10 +295,11 @@ public final class SharedClusterPlanBuilder {
                         "retire-" + source,
                         "Stop the brokers of " + source,
                         RetirementSteps.ofOldBrokers(
-                                migration.nodes(),
-                                migration.numberedSources(),
-                                migration.sourceConfiguration(),
-                                migration.observed()),
+                                        migration.nodes(),
+                                        migration.numberedSources(),
+                                        migration.sourceConfiguration(),
+                                        migration.observed())
+                                .withKeepData(findKeepOldData(migration)),
                         DURATION_PER_NODE.multipliedBy(
                                 migration.nodes().sourceNodes().size()))
                 .withReason("Right before they stop, Convoy checks again for replicas and for clients, and first moves"

@@ -15,6 +15,14 @@ final class OldDataRisk implements PlanCheck {
 
     @Override
     public List<Finding> checkPlan(Cluster cluster, ChangePlan plan) {
+        if (plan.strategy().equals(TargetKeys.SHARED)) {
+            return List.of(
+                    new Finding(
+                            Finding.Severity.NOTE,
+                            SUBJECT,
+                            "A shared cluster keeps no old copy: a broker deletes each replica that has moved.",
+                            "If you need a copy of the old data, take a backup before the move. With target.keepOldData, the emptied brokers can be started again for a forgotten client."));
+        }
         if (TargetKeys.KEEP_OLD_DATA.isSetIn(cluster)
                 || plan.steps().stream().anyMatch(step -> step.apply().traits().has(StepTrait.Flag.KEEPS_SOURCE))) {
             return List.of();
@@ -26,12 +34,6 @@ final class OldDataRisk implements PlanCheck {
                     "The run deletes the old nodes with their data after the point of no return. If a check has missed a loss, that loss is final.",
                     "Set target.keepOldData, for example to 7d, and plan again."));
         }
-        return plan.strategy().equals(TargetKeys.SHARED)
-                ? List.of(new Finding(
-                        Finding.Severity.NOTE,
-                        SUBJECT,
-                        "A shared cluster keeps no old copy: a broker deletes each replica that has moved.",
-                        "If you need a copy of the old data, take a backup before the move."))
-                : List.of();
+        return List.of();
     }
 }

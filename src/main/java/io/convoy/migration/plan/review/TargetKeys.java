@@ -54,10 +54,10 @@ public final class TargetKeys implements PlanCheck {
 
     static final TargetKey KEEP_OLD_DATA = TargetKey.of(
                     "keepOldData", target -> target.provisioning().keepOldData().isPresent())
-            .used(ALWAYS, K8SSANDRA, DRAIN_OUT, MIRROR_MAKER)
+            .used(ALWAYS, K8SSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER)
             .used(IF_REPLACING, CASSANDRA)
             .otherwise(
-                    "A shared Kafka cluster keeps no old copy, because a broker deletes each replica that has moved. A Cassandra datacenter that stays is not retired.",
+                    "A Cassandra datacenter that stays is not retired.",
                     "If you need a copy of the old data, take a backup before the move.");
 
     static final List<TargetKey> KEYS = List.of(

@@ -18,6 +18,7 @@ import io.convoy.migration.provision.RetirementScenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +69,16 @@ class BrokerDeletionTest {
     void aNewBrokerWithAReplicaIsNotStoppedWhicheverReadFails() {
         Brokers brokers = new Brokers("old", ALL_BROKERS, List.of(4), List.of(1));
         ReadFaults.assertNeverAllowed(faults -> new World(faults, brokers, NEW, PortState.OPEN).sendsOrder(SHARED));
+    }
+
+    @Test
+    void aKeptBrokerThatHasGotAReplicaIsNotDeletedWhicheverReadFails() {
+        Predicate<World> isUnused = world ->
+                world.membership.findUseOfKeptNode(SHARED, NODE.withNumber(4)).isEmpty();
+        Brokers refilled = new Brokers("old", OLD_BROKERS, List.of(1, 4), List.of(1));
+
+        assertThat(isUnused).accepts(new World(ReadFaults.none(), OLD_CLUSTER, NEW, PortState.REFUSED));
+        ReadFaults.assertNeverAllowed(faults -> isUnused.test(new World(faults, refilled, NEW, PortState.REFUSED)));
     }
 
     @Test

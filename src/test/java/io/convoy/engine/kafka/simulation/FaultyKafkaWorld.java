@@ -1,6 +1,8 @@
 package io.convoy.engine.kafka.simulation;
 
+import io.convoy.simulation.search.Invariant;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -287,5 +289,11 @@ final class FaultyKafkaWorld implements World {
         kafka.advance();
         invariants.check();
         finalState.check(end, invariants.listFaults());
+        if (end instanceof RunState.Succeeded
+                && Provisioning.of(cluster).keepOldData().isPresent()
+                && kafka.network.machines.values().stream()
+                        .noneMatch(machine -> machine.isBroker() && !machine.isNew)) {
+            throw Invariant.PROTECTION.violated("kept-data-deleted", "no old broker can be started again");
+        }
     }
 }
