@@ -9,6 +9,7 @@ import io.convoy.migration.plan.model.KafkaStep.NameClients;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -118,7 +119,7 @@ final class CutoverSteps {
                         title,
                         new LeaveClients(migration.nodes().source().name(), migration.sourceBrokers(), quietTime),
                         quietTime.multipliedBy(2).plus(restartTime))
-                .withTimeLimit(OPERATOR_TIMEOUT);
+                .withTimeLimit(Collections.max(List.of(OPERATOR_TIMEOUT, quietTime.multipliedBy(2))));
     }
 
     private static String describeCutover(SharedClusterMigration migration) {
