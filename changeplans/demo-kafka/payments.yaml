@@ -9,6 +9,10 @@ findings:
     subject: disks
     message: With today's data each new broker will hold up to 2GiB of replicas.
     remedy: Give them disks with room to grow. Convoy checks their free space before and while partitions move.
+  - severity: WARNING
+    subject: upgrades
+    message: "Deleted controllers stay registered, also after a rollback. Kafka then refuses a metadata.version above their release."
+    remedy: "At the next upgrade, briefly run an empty controller of the newer release under each deleted id. The aftercare item old-controllers has the steps."
   - severity: NOTE
     subject: leaders
     message: "The active controller elects preferred leaders by itself every 300 s, up to 1000 at once (auto.leader.rebalance.enable). While partitions move, it may elect leaders on new brokers before Convoy does so one by one, and many producers wait at the same time."

@@ -14,6 +14,10 @@ findings:
     message: "Not checked, because the old ZooKeeper servers do not answer the command conf: tickTime, initLimit, syncLimit, maxClientCnxns, minSessionTimeout, maxSessionTimeout. The new servers get ZooKeeper's usual values."
     remedy: "If the old servers have other values, copy them to target.settings as zoo.cfg/tickTime and so on, or add conf to their 4lw.commands.whitelist."
   - severity: NOTE
+    subject: upgrades
+    message: "The cluster stays on ZooKeeper, which Kafka 4 cannot use."
+    remedy: "After the move, upgrade to 3.9 and follow Kafka's migration to KRaft. Or move to a second cluster, which starts on KRaft."
+  - severity: NOTE
     subject: leaders
     message: "The active controller elects preferred leaders by itself every 300 s, up to 1000 at once (auto.leader.rebalance.enable). While partitions move, it may elect leaders on new brokers before Convoy does so one by one, and many producers wait at the same time."
     remedy: "To avoid this, set auto.leader.rebalance.enable=false on the old controllers and restart them one by one before the move. Kafka cannot change it while they run. New brokers take the setting over as it is."

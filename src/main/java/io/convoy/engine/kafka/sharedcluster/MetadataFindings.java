@@ -25,18 +25,30 @@ final class MetadataFindings {
     private static final String SUBJECT = "metadata";
     private static final int MAX_SERVER_ID = 255;
 
+    private static final Finding REGISTERED_CONTROLLERS = new Finding(
+            Severity.WARNING,
+            "upgrades",
+            "Deleted controllers stay registered, also after a rollback. Kafka then refuses a metadata.version above their release.",
+            "At the next upgrade, briefly run an empty controller of the newer release under each deleted id. The aftercare item old-controllers has the steps.");
+
+    private static final Finding KAFKA_4 = new Finding(
+            Severity.NOTE,
+            "upgrades",
+            "The cluster stays on ZooKeeper, which Kafka 4 cannot use.",
+            "After the move, upgrade to 3.9 and follow Kafka's migration to KRaft. Or move to a second cluster, which starts on KRaft.");
+
     private MetadataFindings() {}
 
     static List<Finding> of(SharedClusterMigration migration) {
         if (migration.quorum().isPresent()) {
-            return Stream.concat(
+            return Stream.of(
                             checkQuorum(
                                     migration.quorum().get(),
-                                    migration.nodes().cluster().version())
-                                    .stream(),
+                                    migration.nodes().cluster().version()),
                             VoterFindings.of(new VoterChange(
-                                            migration, migration.quorum().get()))
-                                    .stream())
+                                    migration, migration.quorum().get())),
+                            List.of(REGISTERED_CONTROLLERS))
+                    .flatMap(List::stream)
                     .toList();
         }
         return migration
@@ -45,6 +57,7 @@ final class MetadataFindings {
                                 checkZooKeeper(zooKeeper),
                                 EnsembleFindings.of(migration, zooKeeper),
                                 StaticEnsembleFindings.of(zooKeeper),
+                                List.of(KAFKA_4),
                                 ZooKeeperSecurityFindings.of(
                                         JoiningBrokerSettings.buildTemplate(migration)
                                                 .brokerConfiguration()

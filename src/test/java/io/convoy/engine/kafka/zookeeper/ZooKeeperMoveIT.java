@@ -50,14 +50,18 @@ import io.convoy.migration.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import io.convoy.migration.plan.model.KafkaStep.NameClients;
+import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.PortProbe;
+import io.convoy.migration.provision.ProvisionState;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -352,13 +356,51 @@ class ZooKeeperMoveIT {
 
     @Test
     @Order(10)
+    void theAftercaresCommandRemovesTheNeighbourFromTheDisks() throws Exception {
+        witness.beginPhase("purge");
+        ForkMetadata step = steps.findStep("fork-zookeeper", ForkMetadata.class);
+        for (int number = 0; number < NEW_SERVERS.size(); number++) {
+            LabNode server = server(step, number);
+            Path data = server.configurationDirectory().resolveSibling("data");
+            assertThat(hasNeighboursTopic(data)).isTrue();
+
+            server.stop();
+            assertThat(new ProcessBuilder("sh", "-c", ForkedFilesCheck.PURGE_COMMAND)
+                            .directory(data.toFile())
+                            .start()
+                            .waitFor())
+                    .isZero();
+            NodeOrder order = server.description().toOrder(server.description().settings());
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> TestLab.provisioner().provide(order), ProvisionState.Present.class::isInstance);
+            await().atMost(Duration.ofMinutes(3)).until(() -> NEW_SERVERS.stream()
+                    .allMatch(any -> COMMANDS.readState(any).isVoting()));
+
+            assertThat(hasNeighboursTopic(data)).isFalse();
+        }
+        assertThat(znodes(NEW_SERVERS, MISSED_BY_ANOTHER)).isOne();
+    }
+
+    private static boolean hasNeighboursTopic(Path data) throws IOException {
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("/views/brokers/topics/seen")) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    @Test
+    @Order(11)
     void theClusterRunsOnItsOwnEnsembleAndNoRecordWasLostDuplicatedOrReordered() {
         TopicLoader.load(DESTINATION.bootstrapServers(), new TopicLoadSpec("after", 2, 2, ByteSize.parse("1MiB")));
         WitnessedRecords.assertFlawless(witness);
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void theOldEnsembleReportsThatItDoesNotAllowPromotion(@TempDir Path folder) throws IOException {
         Path login = Files.writeString(folder.resolve("login"), "super:never-to-be-seen");
 
