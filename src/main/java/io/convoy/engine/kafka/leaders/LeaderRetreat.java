@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The decision to return partitions to their old brokers. It is stored before it is carried out.
@@ -50,12 +50,11 @@ record LeaderRetreat(
     /**
      * Returns whether the new leader was the cause. A producer also stops when it ends, turns to another partition, or pauses between
      * bursts. It was cut off if it delivers a backlog to the old leader, or if it continues there after its last trial.
-     *
-     * @param suspects the clients whose trial was their last
      */
-    boolean isConfirmed(Map<PartitionId, List<ClientPosition>> current, Set<String> suspects, Instant now) {
+    boolean isConfirmed(
+            Map<PartitionId, List<ClientPosition>> current, Predicate<TrialBatch.Suspect> isLastStop, Instant now) {
         return isBelowMinimum
-                || listSuspects(current, now).stream().anyMatch(suspect -> suspects.contains(suspect.client()))
+                || listSuspects(current, now).stream().anyMatch(isLastStop)
                 || hasAnonymousBacklog(current, now)
                 || failed.stream().anyMatch(trial -> trial.tracks().stream()
                         .filter(track -> trial.isSilent(track, began))

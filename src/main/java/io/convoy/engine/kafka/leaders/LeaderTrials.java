@@ -241,8 +241,7 @@ public record LeaderTrials(
         Map<PartitionId, List<ClientPosition>> positions = isCertain
                 ? Map.of()
                 : readPositions(remaining.stream().map(PartitionState::id).toList());
-        boolean isConfirmed =
-                isCertain || retreat.isConfirmed(positions, loadBatch().listClientsOnLastTrial(), context.now());
+        boolean isConfirmed = isCertain || retreat.isConfirmed(positions, loadBatch()::isLastStop, context.now());
         if (!isTimeUp && (!stuck.isEmpty() || !isConfirmed)) {
             return Outcome.waiting(retreat.describe() + ". Convoy moves the leaders back", Duration.ofSeconds(1));
         }

@@ -43,6 +43,10 @@ record TrialBatch(
      */
     record Suspect(String client, String topic, int partition, Optional<Boolean> irregular) {
 
+        boolean isSteady() {
+            return !irregular.orElse(false);
+        }
+
         Suspect onLastTrial() {
             return new Suspect(client, topic, partition, Optional.empty());
         }
@@ -73,11 +77,11 @@ record TrialBatch(
         return suspects.orElse(List.of()).stream().map(Suspect::client).collect(Collectors.toSet());
     }
 
-    Set<String> listClientsOnLastTrial() {
+    /** Returns whether this stop ends the client's trials: its second if it was steady under the old leader both times, or else its third. */
+    boolean isLastStop(Suspect stop) {
         return suspects.orElse(List.of()).stream()
-                .filter(suspect -> !suspect.irregular().orElse(false))
-                .map(Suspect::client)
-                .collect(Collectors.toSet());
+                .filter(earlier -> earlier.client().equals(stop.client()))
+                .anyMatch(earlier -> earlier.irregular().isEmpty() || (earlier.isSteady() && stop.isSteady()));
     }
 
     /** Returns the partitions among these whose clients must be sampled. */

@@ -21,7 +21,7 @@ class FalseStopBenchmark {
 
     @Test
     void mostMovesSurviveBursts() {
-        assertThat(countStops(40)).isLessThanOrEqualTo(MOVES / 10);
+        assertThat(countStops(40)).isLessThanOrEqualTo(MOVES / 25);
     }
 
     private static int countStops(int burstyTopics) {

@@ -91,7 +91,8 @@ class TrialBatchTest {
                 second -> Math.min(second, ELECTION + 2));
 
         assertThat(retreat.listClients()).containsExactly("group");
-        assertThat(retreat.isConfirmed(Map.of(), Set.of(), retreat.began())).isTrue();
+        assertThat(retreat.isConfirmed(Map.of(), stop -> false, retreat.began()))
+                .isTrue();
     }
 
     @Test
@@ -104,16 +105,12 @@ class TrialBatchTest {
         var ended = positionsAt(60, steady, TrialBatchTest::stopAtElection, steady);
         var resumed = positionsAt(60, steady, second -> second - 20, steady);
 
-        assertThat(retreat.isConfirmed(ended, Set.of("producer"), now)).isFalse();
-        assertThat(retreat.isConfirmed(resumed, Set.of(), now)).isFalse();
+        assertThat(retreat.isConfirmed(ended, stop -> true, now)).isFalse();
+        assertThat(retreat.isConfirmed(resumed, stop -> false, now)).isFalse();
         assertThat(retreat.isConfirmed(
-                        resumed,
-                        TrialBatch.first(1)
-                                .repeat(retreat.listSuspects(resumed, now))
-                                .listClientsOnLastTrial(),
-                        now))
+                        resumed, TrialBatch.first(1).repeat(retreat.listSuspects(resumed, now))::isLastStop, now))
                 .isTrue();
-        assertThat(retreat.isConfirmed(positionsAt(60, steady, steady, steady), Set.of(), now))
+        assertThat(retreat.isConfirmed(positionsAt(60, steady, steady, steady), stop -> false, now))
                 .isTrue();
     }
 
@@ -124,8 +121,10 @@ class TrialBatchTest {
                 .listSuspects(positionsAt(60, steady, second -> ELECTION + 5, steady), Instant.ofEpochSecond(1060));
         TrialBatch repeated = TrialBatch.first(1).repeat(suspects);
 
-        assertThat(repeated.listClientsOnLastTrial()).isEmpty();
-        assertThat(repeated.repeat(suspects).listClientsOnLastTrial()).containsExactly("producer");
+        assertThat(suspects)
+                .isNotEmpty()
+                .noneMatch(repeated::isLastStop)
+                .allMatch(repeated.repeat(suspects)::isLastStop);
     }
 
     @Test

@@ -106,7 +106,7 @@ final class TrialMove {
         moving.clear();
         retreat.partitions().forEach(id -> moving.put(id, Optional.empty()));
         while (now().isBefore(retreat.began().plus(LeaderRetreat.RESUME_TIME))) {
-            if (retreat.isConfirmed(write(), batch.listClientsOnLastTrial(), now())) {
+            if (retreat.isConfirmed(write(), batch::isLastStop, now())) {
                 return true;
             }
         }
