@@ -85,8 +85,8 @@ public final class PlanRisks {
     }
 
     /** The beginnings of the warnings that every shared Kafka cluster gets. Warnings about observed clients have the same subjects. */
-    private static final List<String> GENERAL_MESSAGES =
-            List.of("Every partition changes its leader", "Clients use the brokers of");
+    private static final List<String> GENERAL_MESSAGES = List.of(
+            "Every partition changes its leader", "Clients use the brokers of", "Deleted controllers stay registered");
 
     /** These keyspaces hold only Cassandra's traces and the status of its own operations. */
     private static final Set<String> GENERAL_SUBJECTS = Set.of("keyspace system_traces", "keyspace system_distributed");
