@@ -112,6 +112,8 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
                         .topics(),
                 context.now());
         return watch.withProducers(watch.producers()
+                .withForgotten(EarlyProducers.listWithEmptiedTopic(
+                        context.notes(), sample.producers().orElseThrow()))
                 .withEarlier(EarlyProducers.listIn(context.notes()))
                 .withEarlier(LeaderTrials.listProducerIds(context.notes())));
     }

@@ -80,6 +80,10 @@ record ProducerWatch(
         return failure.isPresent() ? this : new ProducerWatch(sampledAt, all, writing, failure, anonymous, forgotten);
     }
 
+    ProducerWatch withForgotten(List<ProducerTrace> traces) {
+        return new ProducerWatch(sampledAt, known, writing, failure, anonymous, Optional.of(traces));
+    }
+
     /** A silent producer counts as running for {@code pause}, unless another has begun to write to its topics, as after a restart. */
     ProducerWatch update(ProducerSample sample, Duration pause, Instant now) {
         if (sample.failure().isPresent()) {
