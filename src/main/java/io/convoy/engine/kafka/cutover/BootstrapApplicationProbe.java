@@ -149,13 +149,12 @@ public final class BootstrapApplicationProbe implements ApplicationProbe {
             if (history.quietSince().plus(step.quiet()).isAfter(context.now())) {
                 return Result.WATCHING.because(quiet + "; the quiet time is " + DurationText.format(step.quiet()));
             }
-            return findDoubt(application, history, own)
+            return findDoubt(history, own)
                     .map(Result.UNOBSERVABLE::because)
                     .orElse(Result.PROVEN.because(quiet + ", and no request of it at " + step.datacenter()));
         }
 
-        private Optional<String> findDoubt(
-                Application application, ApplicationWatch history, List<ClientObservation> own) {
+        private Optional<String> findDoubt(ApplicationWatch history, List<ClientObservation> own) {
             if (!own.isEmpty()) {
                 return Optional.of("Bootstrap list unknown: " + ClientObservation.describeNames(own));
             }
