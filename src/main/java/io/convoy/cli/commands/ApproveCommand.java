@@ -11,6 +11,7 @@ import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.web.api.plans.ApprovalBody;
 import io.convoy.web.api.plans.PlanBody;
+import io.convoy.web.api.plans.ReviewGroupDetail;
 import io.convoy.web.api.plans.ReviewItem;
 import io.convoy.web.api.plans.ReviewedPlan;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,14 +80,27 @@ final class ApproveCommand implements Callable<Integer> {
             if (!clusters.isEmpty() || group != null || digest != null) {
                 throw session.usageError("--from names the clusters and their digests: leave out the others");
             }
-            return new BulkApprovalClient(session, comment, dryRun)
+            return new BulkApprovalClient(session, comment, dryRun, Map.of())
                     .approve(BulkApprovalClient.readPreview(previewFile));
         }
         if (clusters.isExplicit() && group == null && !dryRun) {
             return ClusterSelectionOptions.runForEach(
                     session, clusters.resolveNames(session), COLUMNS, this::approveLatestPlan);
         }
-        return new BulkApprovalClient(session, comment, dryRun).approve(findSelectedPlans());
+        List<ReviewedPlan> plans = findSelectedPlans();
+        return new BulkApprovalClient(session, comment, dryRun, group == null ? Map.of() : fetchOutliers(group))
+                .approve(plans);
+    }
+
+    private Map<String, String> fetchOutliers(String groupId) {
+        return session
+                .client()
+                .get("/reviews/groups/" + UrlText.encode(groupId), ReviewGroupDetail.class)
+                .members()
+                .stream()
+                .filter(member -> !member.outliers().isEmpty())
+                .collect(Collectors.toMap(
+                        member -> member.review().cluster(), member -> String.join("; ", member.outliers())));
     }
 
     private List<ReviewedPlan> findSelectedPlans() {

@@ -38,10 +38,14 @@ final class BulkApprovalClient {
     private final String comment;
     private final boolean dryRun;
 
-    BulkApprovalClient(CommandSession session, String comment, boolean dryRun) {
+    /** Why a plan stands out from its group, by cluster. */
+    private final Map<String, String> outliers;
+
+    BulkApprovalClient(CommandSession session, String comment, boolean dryRun, Map<String, String> outliers) {
         this.session = session;
         this.comment = comment;
         this.dryRun = dryRun;
+        this.outliers = outliers;
     }
 
     /**
@@ -98,6 +102,7 @@ final class BulkApprovalClient {
                     .forEach(approvals::add);
             printApprovals(approvals, plans.size());
         }
+        session.printWarnings(describeOutliers(results));
         session.printMessages(List.of(summarize(results)));
         return count(results, ApprovalOutcome.REFUSED) == 0 ? 0 : 1;
     }
@@ -142,6 +147,15 @@ final class BulkApprovalClient {
             session.err().println(result.cluster() + ": " + result.reason());
             session.err().flush();
         }
+    }
+
+    private List<String> describeOutliers(List<ApprovalResult> results) {
+        return results.stream()
+                .filter(result -> result.outcome() != ApprovalOutcome.REFUSED)
+                .map(ApprovalResult::cluster)
+                .filter(outliers::containsKey)
+                .map(cluster -> "Outlier, included: " + cluster + " (" + outliers.get(cluster) + ")")
+                .toList();
     }
 
     private String summarize(List<ApprovalResult> results) {

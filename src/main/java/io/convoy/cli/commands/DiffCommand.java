@@ -12,6 +12,7 @@ import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.ImportReport;
 import io.convoy.cli.output.LineDifference;
 import io.convoy.cli.output.PlanDifferenceFormatter;
+import io.convoy.cli.output.PlanGroupFormatter;
 import io.convoy.program.rules.document.ProgramFile;
 import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.scheduling.service.ProgramVersions;
@@ -69,7 +70,7 @@ final class DiffCommand {
     @Command(
             name = "group",
             description =
-                    "Show how the alike plans of a group differ from one of them. convoy get groups lists the groups.",
+                    "Show a group's common plan, and one row for each cluster. convoy get groups lists the groups.",
             mixinStandardHelpOptions = true)
     int diffGroup(
             @Parameters(paramLabel = "GROUP") String id,
@@ -85,7 +86,7 @@ final class DiffCommand {
                 .get("/reviews/groups/" + UrlText.encode(id) + "?wave=" + UrlText.encode(wave) + "&reference="
                         + UrlText.encode(reference));
         ReviewGroupDetail group = ApiResponses.read(response, ReviewGroupDetail.class);
-        session.printResult(response, List.of(), PlanDifferenceFormatter.formatGroup(group));
+        session.printResult(response, List.of(), PlanGroupFormatter.formatLines(group));
         return group.differences().isEmpty() ? 0 : EXIT_DIFFERENT;
     }
 

@@ -1,14 +1,11 @@
 package io.convoy.cli.output;
 
-import io.convoy.common.base.Plurals;
 import io.convoy.migration.plan.compare.ChangeTopic;
 import io.convoy.web.api.plans.PlanDifferenceBody;
-import io.convoy.web.api.plans.ReviewGroupDetail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +22,7 @@ public final class PlanDifferenceFormatter {
     /** Formats the differences between two plans as lines of text. The list is empty if nothing differs. */
     public static List<String> formatLines(PlanDifferenceBody difference) {
         if (!difference.inWords().isEmpty()) {
-            return formatTopics(ChangeTopic.ofOnePlan(difference.inWords()), variant -> variant.text());
+            return formatTopics(ChangeTopic.ofOnePlan(difference.inWords()));
         }
         // A server of an older release does not send inWords, the differences as sentences, so format the raw changes.
         List<String> lines = new ArrayList<>();
@@ -44,36 +41,13 @@ public final class PlanDifferenceFormatter {
         return lines;
     }
 
-    /**
-     * Formats how a group of similar plans differs from its reference plan, the one that the reviewer reads in full.
-     */
-    public static List<String> formatGroup(ReviewGroupDetail group) {
-        List<String> lines = new ArrayList<>(List.of(
-                Plurals.format(group.members().size(), "plan") + " compared with that of "
-                        + group.group().reference() + ": " + Launcher.name() + " review "
-                        + group.group().reference(),
-                "Outliers"));
-        List<String> outliers = group.members().stream()
-                .filter(member -> !member.outliers().isEmpty())
-                .map(member -> "  " + member.review().cluster() + ": " + String.join("; ", member.outliers()))
-                .toList();
-        lines.addAll(outliers.isEmpty() ? List.of("  none") : outliers);
-        lines.add("Names");
-        group.members().stream()
-                .filter(member -> !member.names().isEmpty())
-                .forEach(member -> lines.add("  " + String.join(", ", member.names())));
-        lines.addAll(formatTopics(group.differences(), variant -> variant.text() + "  " + variant.clusters()));
-        return lines;
-    }
-
-    private static List<String> formatTopics(
-            List<ChangeTopic> topics, Function<ChangeTopic.Variant, String> formatter) {
+    private static List<String> formatTopics(List<ChangeTopic> topics) {
         List<String> lines = new ArrayList<>();
         ChangeTopic.groupBySection(topics).forEach((section, topicsOfSection) -> {
             lines.add(section.heading());
             for (ChangeTopic topic : topicsOfSection) {
                 lines.add("  " + topic.subject());
-                topic.variants().forEach(variant -> lines.add("    " + formatter.apply(variant)));
+                topic.variants().forEach(variant -> lines.add("    " + variant.text()));
             }
         });
         return lines;

@@ -95,7 +95,7 @@ class ReviewCommandsTest {
     @Test
     void aGroupIsComparedAssignedAndApproved() {
         fleet.createPlan(pilots.get(0));
-        fleet.revisePlan(pilots.get(1), Duration.ofSeconds(200));
+        fleet.revisePlan(pilots.get(1), Duration.ofDays(100));
         String group = run("get", "groups", "--wave", "pilots", "-o", "name").strip();
 
         assertThat(CliRunner.run(
@@ -107,11 +107,14 @@ class ReviewCommandsTest {
                                 "--reference",
                                 pilots.get(0).value())
                         .out())
-                .contains("lasting: 40 s instead of 20 s  [" + pilots.get(1) + "]");
+                .contains("Destroys", pilots.get(1) + "*", "× the median duration");
+        assertThat(run("approve", "--group", group, "-l", "wave=pilots", "--dry-run"))
+                .contains("Outlier, included: " + pilots.get(1));
         run("approval", "assign", pilots.get(1).value(), "--to", "ann");
         assertThat(run("get", "reviews", "--wave", "pilots", "--reviewer", "ann", "-o", "name"))
                 .isEqualToIgnoringNewLines(pilots.get(1).value());
-        assertThat(run("approve", "--group", group, "-l", "wave=pilots,others")).contains("Approved 2 of 2 plans");
+        assertThat(run("approve", "--group", group, "-l", "wave=pilots,others"))
+                .contains("Approved 2 of 2 plans", "Outlier, included: " + pilots.get(1));
     }
 
     @Test

@@ -237,9 +237,7 @@ class ReviewQueueTest {
         get("/ui/plans/groups?wave=" + wave).then().statusCode(200).body(containsString("Plans like " + blocked));
         String page = get("/ui/plans/groups/" + groupOf(first) + "?wave=" + wave + "&reference=" + first)
                 .asString();
-        assertThat(page)
-                .contains("lasting: 40 s instead of 20 s", "2 of 2 other plans differ")
-                .doesNotContain(blocked);
+        assertThat(page).contains("Destroys", "3 min 20 s").doesNotContain(blocked);
 
         importClusters(entry(slow, "PT400S"));
         plan(slow);

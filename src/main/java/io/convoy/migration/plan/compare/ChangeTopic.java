@@ -23,11 +23,10 @@ public record ChangeTopic(Section section, String subject, List<Variant> variant
     public record Variant(String text, List<ClusterName> clusters) {}
 
     /** Collects the changes of several plans by topic. */
-    public static List<ChangeTopic> collect(Map<ClusterName, PlanComparison> comparisons) {
+    public static List<ChangeTopic> collect(Map<ClusterName, List<PlanChange>> changesByCluster) {
         Map<PlanChange, List<ClusterName>> clustersByChange = new LinkedHashMap<>();
-        comparisons.forEach((cluster, comparison) -> comparison.changes().stream()
-                .distinct()
-                .forEach(change -> clustersByChange
+        changesByCluster.forEach(
+                (cluster, changes) -> changes.stream().distinct().forEach(change -> clustersByChange
                         .computeIfAbsent(change, key -> new ArrayList<>())
                         .add(cluster)));
         return toTopics(clustersByChange.entrySet().stream());
@@ -58,13 +57,5 @@ public record ChangeTopic(Section section, String subject, List<Variant> variant
     public static Map<Section, List<ChangeTopic>> groupBySection(List<ChangeTopic> topics) {
         return topics.stream()
                 .collect(Collectors.groupingBy(ChangeTopic::section, LinkedHashMap::new, Collectors.toList()));
-    }
-
-    /** Returns the number of clusters whose plans differ in this topic. */
-    public long countClusters() {
-        return variants.stream()
-                .flatMap(variant -> variant.clusters().stream())
-                .distinct()
-                .count();
     }
 }

@@ -13,16 +13,15 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * All differences between two plans. The plans are compared as JSON trees, so a property that is added to the plan
+ * All differences between two revisions of a plan. The plans are compared as JSON trees, so a property that is added to the plan
  * format is compared automatically.
  *
- * @param names describes each name or address that differs, as in {@code shop instead of orders}
- * @param changes all other differences, most important first
+ * @param changes most important first
  */
-public record PlanComparison(List<String> names, List<PlanChange> changes) {
+public record PlanComparison(List<PlanChange> changes) {
 
     public PlanComparison {
-        names = List.copyOf(names);
+
         changes = changes.stream()
                 .sorted(Comparator.comparing(PlanChange::section))
                 .toList();
@@ -30,28 +29,13 @@ public record PlanComparison(List<String> names, List<PlanChange> changes) {
 
     /** Compares two revisions of one cluster's plan. */
     public static PlanComparison betweenRevisions(ChangePlan earlier, ChangePlan later) {
-        JsonNode before = PlanSerializer.toTree(earlier);
-        return new PlanComparison(List.of(), listChanges(before, before, PlanSerializer.toTree(later)));
+        return new PlanComparison(listChanges(PlanSerializer.toTree(earlier), PlanSerializer.toTree(later)));
     }
 
-    /**
-     * Compares the plans of two clusters. The names and addresses in {@code reference} are first replaced with
-     * those in {@code other}, so that each differing name is reported only once.
-     */
-    public static PlanComparison betweenClusters(ChangePlan reference, ChangePlan other) {
-        JsonNode original = PlanSerializer.toTree(reference);
-        JsonNode after = PlanSerializer.toTree(other);
-        NameSubstitution substitution = new NameSubstitution(original, after);
-        return new PlanComparison(
-                substitution.describe(), listChanges(original, substitution.applyTo(original), after));
-    }
-
-    private static List<PlanChange> listChanges(JsonNode original, JsonNode before, JsonNode after) {
+    private static List<PlanChange> listChanges(JsonNode before, JsonNode after) {
         List<PlanChange> changes =
                 new ArrayList<>(compareFindings(listOf(before, "findings"), listOf(after, "findings")));
-        List<String> labels =
-                listOf(original, "steps").stream().map(StepComparer::labelOf).toList();
-        changes.addAll(new StepComparer(listOf(before, "steps"), labels, listOf(after, "steps")).listChanges());
+        changes.addAll(new StepComparer(listOf(before, "steps"), listOf(after, "steps")).listChanges());
         ValueChange.between(otherFieldsOf(before), otherFieldsOf(after))
                 .forEach(change -> changes.add(describeField(change)));
         return changes;

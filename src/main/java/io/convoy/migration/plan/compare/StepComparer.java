@@ -25,22 +25,16 @@ final class StepComparer {
     private final int[] partners;
     private final List<PlanChange> changes = new ArrayList<>();
 
-    /**
-     * Prepares the comparison of two lists of steps.
-     *
-     * @param labelsBefore the original id and title of each step in {@code before}, as they were before any cluster or
-     *     datacenter name was substituted
-     */
-    StepComparer(List<JsonNode> before, List<String> labelsBefore, List<JsonNode> after) {
+    StepComparer(List<JsonNode> before, List<JsonNode> after) {
         this.before = before;
         this.after = after;
-        this.labelsBefore = labelsBefore;
+        labelsBefore = before.stream().map(StepComparer::labelOf).toList();
         keysBefore = before.stream().map(StepKey::of).toList();
         keysAfter = after.stream().map(StepKey::of).toList();
         partners = StepAlignment.align(keysBefore, keysAfter);
     }
 
-    static String labelOf(JsonNode step) {
+    private static String labelOf(JsonNode step) {
         return step.path("id").asText() + " " + step.path("title").asText();
     }
 

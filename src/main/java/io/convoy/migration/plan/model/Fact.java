@@ -9,6 +9,9 @@ package io.convoy.migration.plan.model;
  */
 public record Fact(String name, String value, Weight weight) {
 
+    /** The first part of the names of the facts that record the inventory's target. */
+    public static final String TARGET_PREFIX = "inventory.target";
+
     /** The consequence for a plan when a fact changes. */
     public enum Weight {
         /** A change to this fact does not affect the plan's safety. */

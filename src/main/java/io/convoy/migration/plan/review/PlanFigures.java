@@ -20,8 +20,7 @@ public record PlanFigures(
         Duration expected,
         int blockers,
         int warnings,
-        Optional<String> firstBlocker,
-        List<String> warningSubjects) {
+        Optional<String> firstBlocker) {
 
     static PlanFigures of(ChangePlan plan) {
         List<Finding> blockers = plan.findingsOf(Finding.Severity.BLOCKER);
@@ -32,15 +31,11 @@ public record PlanFigures(
                 plan.expected(),
                 blockers.size(),
                 plan.findingsOf(Finding.Severity.WARNING).size(),
-                blockers.stream().findFirst().map(blocker -> blocker.subject() + ": " + blocker.message()),
-                plan.findingsOf(Finding.Severity.WARNING).stream()
-                        .map(Finding::subject)
-                        .distinct()
-                        .toList());
+                blockers.stream().findFirst().map(blocker -> blocker.subject() + ": " + blocker.message()));
     }
 
     /** Returns the figures of a stored plan that cannot be parsed, which counts as blocked. */
     static PlanFigures ofUnreadable(String reason) {
-        return new PlanFigures("", "unreadable", 0, Duration.ZERO, 1, 0, Optional.of(reason), List.of());
+        return new PlanFigures("", "unreadable", 0, Duration.ZERO, 1, 0, Optional.of(reason));
     }
 }

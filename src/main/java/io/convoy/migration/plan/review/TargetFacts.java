@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  */
 final class TargetFacts {
 
-    private static final String PREFIX = "inventory.target";
+    private static final String PREFIX = Fact.TARGET_PREFIX;
     private static final int DEPTH = 2;
     private static final int MAX_JSON_LENGTH = 200;
 

@@ -3,6 +3,7 @@ package io.convoy.web.api.plans;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,7 +54,9 @@ final class GroupOutliers {
             }
         }
         plan.warningSubjects().stream()
-                .filter(subject -> !referenceWarnings.contains(subject))
+                .distinct()
+                .filter(subject -> Collections.frequency(plan.warningSubjects(), subject)
+                        > Collections.frequency(referenceWarnings, subject))
                 .forEach(subject -> reasons.add("warning: " + subject));
         return reasons;
     }

@@ -5,11 +5,8 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.migration.plan.compare.ChangeTopic;
-import io.convoy.migration.plan.compare.PlanComparison;
 import io.convoy.migration.plan.review.PlanCatalog;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,36 +71,19 @@ public class ReviewGroups {
                         .findFirst()
                         .orElseThrow(() ->
                                 Refusal.notFound("Group " + id + " has no plan of a cluster '" + referenceName + "'"));
-        Map<ClusterName, PlanComparison> comparisons = new LinkedHashMap<>();
-        List<ReviewGroupDetail.Member> compared = new ArrayList<>();
-        List<GroupOutliers.Profile> profiles =
-                members.stream().map(this::readProfile).toList();
-        GroupOutliers outliers = new GroupOutliers(
-                profiles, catalog.figuresOf(reference.toHeader()).warningSubjects());
-        for (int index = 0; index < members.size(); index++) {
-            ReviewItem member = members.get(index);
-            GroupOutliers.Profile profile = profiles.get(index);
-            PlanComparison comparison = catalog.compareClusters(reference.toHeader(), member.toHeader());
-            comparisons.put(new ClusterName(member.cluster()), comparison);
-            compared.add(new ReviewGroupDetail.Member(
-                    member,
-                    comparison.names(),
-                    comparison.changes().size(),
-                    profile.nodes(),
-                    profile.dataBytes(),
-                    outliers.listReasons(profile)));
-        }
-        return new ReviewGroupDetail(
-                summarize(reference, members), reference, compared, ChangeTopic.collect(comparisons));
+        return new GroupComparer(
+                        readPlan(reference),
+                        members.stream().map(this::readPlan).toList())
+                .compare(summarize(reference, members), catalog.load(reference.toHeader()));
     }
 
-    private GroupOutliers.Profile readProfile(ReviewItem member) {
-        Optional<Cluster> cluster = inventory.find(new ClusterName(member.cluster()));
-        return new GroupOutliers.Profile(
+    private GroupComparer.SizedPlan readPlan(ReviewItem item) {
+        Optional<Cluster> cluster = inventory.find(new ClusterName(item.cluster()));
+        return new GroupComparer.SizedPlan(
+                item,
+                catalog.profileOf(item.toHeader()),
                 cluster.map(Cluster::nodeCount).orElse(0),
-                cluster.flatMap(Cluster::dataSize).map(ByteSize::bytes),
-                planOf(member).expected(),
-                catalog.figuresOf(member.toHeader()).warningSubjects());
+                cluster.flatMap(Cluster::dataSize).map(ByteSize::bytes));
     }
 
     private Predicate<ReviewItem> toMemberPredicate(@Nullable String wave) {

@@ -66,7 +66,7 @@ class ReviewQueueResource {
     @GET
     @Path("/groups/{id}")
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
-    @Operation(summary = "List all differences between a group's plans and the plan of its reference cluster")
+    @Operation(summary = "Show a group's common plan, and each cluster's size, own steps and own risks")
     public ReviewGroupDetail compareGroup(
             @PathParam("id") String id,
             @QueryParam("wave") @Nullable String wave,

@@ -1,6 +1,5 @@
 package io.convoy.web.console.plans;
 
-import io.convoy.common.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.web.api.http.RequiresPermission;
 import io.convoy.web.api.plans.ReviewGroup;
@@ -66,18 +65,10 @@ class GroupsResource {
     public TemplateInstance showGroup(
             @PathParam("id") String id,
             @QueryParam("wave") @Nullable String wave,
-            @QueryParam("reference") @Nullable String reference,
-            @QueryParam("cluster") @Nullable String cluster) {
+            @QueryParam("reference") @Nullable String reference) {
         ReviewGroupDetail detail = groups.compareGroup(id, wave, reference);
-        String focus = cluster == null ? "" : cluster;
-        if (!focus.isEmpty()
-                && detail.members().stream()
-                        .noneMatch(member -> member.review().cluster().equals(focus))) {
-            throw Refusal.notFound("No plan of a cluster '" + focus + "' awaits its approval in this group");
-        }
         String chosen = detail.group().reference();
         return new GroupPage(
-                pages.createView(Section.PLANS, "Plans like " + chosen).withoutLiveUpdates(),
-                new GroupView(detail, focus, pages.currentUrl().withParameter("reference", chosen)));
+                pages.createView(Section.PLANS, "Plans like " + chosen).withoutLiveUpdates(), new GroupView(detail));
     }
 }

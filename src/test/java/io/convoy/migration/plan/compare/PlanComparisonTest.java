@@ -19,8 +19,6 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.SamplePlans;
 import io.convoy.migration.plan.model.Undo;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,56 +37,18 @@ class PlanComparisonTest {
     private static final PlannedStep A = SamplePlans.gate("010-a", "A?");
     private static final PlannedStep B = SamplePlans.gate("020-b", "B?");
 
-    @Test
-    void plansThatDifferOnlyInNamesHaveNoOtherDifference() throws IOException {
-        PlanComparison comparison = PlanComparison.betweenClusters(
-                readSample("orders", text -> text), readSample("orders", PlanComparisonTest::rename));
-
-        assertThat(comparison.names())
-                .containsExactly("shop instead of orders", "east instead of dc_old", "west instead of dc_new");
-        assertThat(comparison.changes()).isEmpty();
-    }
-
-    @Test
-    void otherAddressesAndRacksAreNamesButMergedRacksAreADifference() throws IOException {
-        ChangePlan reference = readSample("orders", text -> text);
-
-        PlanComparison renamed = PlanComparison.betweenClusters(
-                reference, readSample("orders", text -> text.replaceAll("127\\.\\d+\\.", "127.77.")
-                        .replaceAll("\\br1\\b", "east")));
-
-        assertThat(renamed.changes()).isEmpty();
-        assertThat(renamed.names()).contains("east instead of r1").hasSize(7);
-        assertThat(PlanComparison.betweenClusters(
-                                reference, readSample("orders", text -> text.replace("rack: r2", "rack: r1")))
-                        .changes())
-                .extracting(PlanChange::text)
-                .anyMatch(text -> text.contains("rack: r1 instead of r2"));
-    }
-
-    @Test
-    void aNameThatIsNotReplacedInOnePlaceIsADifference() throws IOException {
-        ChangePlan other = readSample("orders", text -> rename(text).replaceFirst("source: east", "source: dc_old"));
-
-        assertThat(PlanComparison.betweenClusters(readSample("orders", text -> text), other)
-                        .changes())
-                .containsExactly(new PlanChange(
-                        Section.ACTIONS, "010-preflight Check for blockers", "source: dc_old instead of east"));
-    }
-
     /** Each edit must be visible, and distinguishable from every other edit. */
     @Test
-    void noEditOfAPlanIsHiddenFromItsGroup() throws IOException {
-        ChangePlan reference = shorten(readSample("clicks", text -> text));
-        ChangePlan other = shorten(readSample("clicks", text -> text.replace("clicks", "views")));
+    void noEditOfAPlanIsHidden() throws IOException {
+        ChangePlan reference = shorten(SamplePlans.read("demo/clicks"));
         List<ChangePlan> edits = new ArrayList<>();
-        JsonNode tree = PlanSerializer.toTree(other);
+        JsonNode tree = PlanSerializer.toTree(reference);
         collectEdits(tree, tree, edits);
         Set<ChangePlan> distinctPlans = new HashSet<>(edits);
-        distinctPlans.add(other);
+        distinctPlans.add(reference);
 
         assertThat(distinctPlans).hasSizeGreaterThan(300);
-        assertThat(distinctPlans.stream().map(plan -> PlanComparison.betweenClusters(reference, plan)))
+        assertThat(distinctPlans.stream().map(plan -> PlanComparison.betweenRevisions(reference, plan)))
                 .doesNotHaveDuplicates();
     }
 
@@ -144,7 +103,7 @@ class PlanComparisonTest {
         ClusterName first = new ClusterName("first");
         ClusterName second = new ClusterName("second");
 
-        List<ChangeTopic> topics = ChangeTopic.collect(Map.of(first, one, second, one));
+        List<ChangeTopic> topics = ChangeTopic.collect(Map.of(first, one.changes(), second, one.changes()));
 
         assertThat(topics).hasSize(1);
         assertThat(topics.get(0).variants()).singleElement().satisfies(variant -> assertThat(variant.clusters())
@@ -199,14 +158,6 @@ class PlanComparisonTest {
                 plan.facts(),
                 steps,
                 plan.overview());
-    }
-
-    private static String rename(String yaml) {
-        return yaml.replace("orders", "shop").replace("dc_old", "east").replace("dc_new", "west");
-    }
-
-    private static ChangePlan readSample(String cluster, UnaryOperator<String> edit) throws IOException {
-        return PlanSerializer.fromYaml(edit.apply(Files.readString(Path.of("changeplans", "demo", cluster + ".yaml"))));
     }
 
     /** Changes each value, removes each field and element, and repeats and swaps the elements of each list. */
