@@ -111,7 +111,9 @@ class SandboxIT {
                             sandbox.get("/clusters?limit=500").<List<String>>path("items.migrationState"))
                     .contains("MOVING", "WAITING_FOR_PERSON"));
 
-            assertThat(sandbox.request().get("/ui").asString()).contains("Simulation");
+            assertThat(sandbox.request().get("/ui").asString())
+                    .contains("Simulation", "<dt>Approved</dt>")
+                    .doesNotContain("0 blocked");
             sandbox.get("/clusters/unknown").then().statusCode(404).header("Convoy-Simulation", "true");
             assertThat(sandbox.run("status").lines().limit(2))
                     .satisfiesExactly(line -> assertThat(line).startsWith("Simulation"), line -> assertThat(line)
@@ -121,7 +123,7 @@ class SandboxIT {
                             "of 212 clusters have moved",
                             "Platform lead",
                             "PCI-11.4",
-                            "Saving per month",
+                            "Added cost per month",
                             "Full repair");
             assertThat(sandbox.run("report", "--customer", "acme"))
                     .contains("of 11 clusters have moved", "Acme operations")

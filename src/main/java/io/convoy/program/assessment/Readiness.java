@@ -1,6 +1,9 @@
 package io.convoy.program.assessment;
 
 import io.convoy.common.base.Plurals;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the latest assessment says of the scheduled clusters that have not started.
@@ -11,11 +14,18 @@ public record Readiness(int clusters, int ready, int blocked, int notAssessed, i
     public String describe() {
         return clusters == 0
                 ? "No cluster waits for its start."
-                : ready + " of " + Plurals.format(clusters, "cluster") + " ready to start, by the last assessment: "
-                        + describeRest() + ".";
+                : approved + " of " + Plurals.format(clusters, "cluster") + " yet to start "
+                        + (approved == 1 ? "is" : "are") + " approved (" + describeAssessment() + ").";
     }
 
-    public String describeRest() {
-        return blocked + " blocked, " + notAssessed + " not assessed, " + approved + " approved";
+    /** Omits counts of zero: "0 blocked" would seem to deny the blocked plans of clusters that were not assessed. */
+    public String describeAssessment() {
+        return Stream.of(
+                        Map.entry(ready, "assessed as ready"),
+                        Map.entry(blocked, "assessed as blocked"),
+                        Map.entry(notAssessed, "not assessed"))
+                .filter(count -> count.getKey() > 0)
+                .map(count -> count.getKey() + " " + count.getValue())
+                .collect(Collectors.joining(", "));
     }
 }

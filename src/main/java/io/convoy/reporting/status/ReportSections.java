@@ -162,7 +162,8 @@ final class ReportSections {
         List<Map.Entry<String, Amount>> amounts = List.of(
                 Map.entry("A month before the migration", total.before()),
                 Map.entry("A month after the migration", total.after()),
-                Map.entry("Saving per month", total.saving()),
+                Map.entry(
+                        total.toMonthlyChange().label(), total.toMonthlyChange().amount()),
                 Map.entry("Running both sides, once", total.overlap()),
                 Map.entry("Transferring the data, once", total.transfer()),
                 Map.entry("A further week of delay", total.weekOfDelay()));
@@ -180,7 +181,7 @@ final class ReportSections {
         LocalDate today = LocalDate.ofInstant(report.generatedAt(), ZoneOffset.UTC);
         return ReportSection.of(
                 "controls",
-                "Open controls",
+                "Controls to follow up",
                 report.controls().isEmpty() ? "No readiness control is open." : "",
                 List.of("Control", "State", "Owner", "Due", "Holds up"),
                 report.controls(),

@@ -6,7 +6,7 @@ import static io.convoy.reporting.status.ReportText.formatSlip;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
-import io.convoy.program.cost.prices.Amount;
+import io.convoy.program.cost.prices.MonthlyChange;
 import io.convoy.program.people.Person;
 import io.convoy.program.people.ProgramRole;
 import io.convoy.program.scheduling.service.ProgramSchedule;
@@ -112,7 +112,7 @@ record ReportView(StatusReport report) {
                 new Figure(
                         "Moved",
                         counts.moved() + " of " + counts.clusters(),
-                        counts.moving() + " moving, " + counts.waiting() + " waiting"
+                        counts.moving() + " moving, " + counts.waiting() + " waiting or yet to start"
                                 + (counts.skipped() == 0 ? "" : ", " + counts.skipped() + " more skipped"),
                         ""),
                 new Figure(
@@ -131,11 +131,10 @@ record ReportView(StatusReport report) {
     }
 
     private static Figure describeSaving(StatusReport.CostSummary cost) {
-        Amount saving = cost.total().saving();
-        boolean costsMore = saving.knownUsd() < 0;
+        MonthlyChange change = cost.total().toMonthlyChange();
         return new Figure(
-                costsMore ? "Added cost per month" : "Saving per month",
-                saving.times(costsMore ? -1 : 1).describeKnownPart(),
+                change.label(),
+                change.amount().describeKnownPart(),
                 (cost.isPartial() ? "for the " + cost.pricedClusters() + " priced clusters" : "when all have moved")
                         + (cost.examplePrices() ? ", at example prices" : ""),
                 "");

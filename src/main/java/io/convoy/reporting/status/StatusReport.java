@@ -65,7 +65,7 @@ public record StatusReport(
         /** The program ends at least a day later than in the baseline. */
         BEHIND_BASELINE("Behind the baseline", "warn"),
         MISSES_DEADLINE("Misses the deadline", "bad"),
-        CANNOT_END("Blocked", "bad"),
+        CANNOT_END("Cannot end", "bad"),
         /** Every cluster has moved, was rolled back or is skipped. */
         ENDED("Ended", "good");
 

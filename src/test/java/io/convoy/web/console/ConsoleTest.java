@@ -172,7 +172,7 @@ class ConsoleTest {
         String page = "/ui/runs/" + run;
 
         get("/ui/clusters/" + cluster).then().body(containsString(page));
-        await().atMost(Duration.ofMinutes(2)).until(() -> get("/ui").asString().contains("Expected end"));
+        await().atMost(Duration.ofMinutes(2)).until(() -> get("/ui").asString().contains("Scheduled end"));
         get("/ui/runs?state=RUNNING").then().statusCode(200);
         get(page + "?phase=2")
                 .then()

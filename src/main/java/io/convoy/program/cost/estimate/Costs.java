@@ -1,6 +1,7 @@
 package io.convoy.program.cost.estimate;
 
 import io.convoy.program.cost.prices.Amount;
+import io.convoy.program.cost.prices.MonthlyChange;
 import java.util.List;
 import java.util.function.Function;
 
@@ -36,5 +37,9 @@ public record Costs(
                 total.apply(Costs::overlap),
                 total.apply(Costs::transfer),
                 total.apply(Costs::weekOfDelay));
+    }
+
+    public MonthlyChange toMonthlyChange() {
+        return MonthlyChange.ofSaving(saving());
     }
 }

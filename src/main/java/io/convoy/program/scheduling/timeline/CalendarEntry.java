@@ -38,7 +38,7 @@ public record CalendarEntry(
         HOLD("Hold"),
         WINDOW("Window"),
         START("Move begins"),
-        CUTOVER("Clients change over"),
+        CUTOVER("Cutover"),
         NO_RETURN("Point of no return"),
         END("Move ends"),
         MOVED("Moved");

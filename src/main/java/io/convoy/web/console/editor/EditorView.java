@@ -43,7 +43,7 @@ record EditorView(
     public List<PartList> otherParts() {
         return List.of(
                 list(ProgramPart.WINDOWS, "Windows", "Clusters move at any time."),
-                list(ProgramPart.FREEZES, "Freezes", "None."),
+                list(ProgramPart.FREEZES, "Change freezes", "None."),
                 list(ProgramPart.LIMITS, "Further limits", "None per region, team or other property."),
                 list(ProgramPart.DEPENDENCIES, "Dependencies", "No cluster waits for another."),
                 list(ProgramPart.CHECKS, "Health checks", "No metric holds a cluster."),

@@ -147,7 +147,7 @@ public final class GanttBuilder {
                 ? windows.toList()
                 : Stream.concat(
                                 Stream.of(new GanttModel.LaneRow(
-                                        "Freezes", new RawString(tracks.drawLanes("freeze-bar", freezes)))),
+                                        "Change freezes", new RawString(tracks.drawLanes("freeze-bar", freezes)))),
                                 windows)
                         .toList();
     }

@@ -36,7 +36,7 @@ record ActionItemRow(AgendaBody.Item item) {
         return switch (item.remedy()) {
             case ANSWER_GATE, WORK_ON_NODES -> StateStyle.of(MigrationState.WAITING_FOR_PERSON);
             case RETRY_STEP -> StateStyle.of(MigrationState.NEEDS_ATTENTION);
-            case REMOVE_OBSTACLE, UNBLOCK_PLAN, INCLUDE_CLUSTER, IMPORT_CLUSTER, CHANGE_PROGRAM, MEET_CONTROL ->
+            case REMOVE_OBSTACLE, UNBLOCK_PLAN, INCLUDE_CLUSTER, IMPORT_CLUSTER, CHANGE_PROGRAM ->
                 StateStyle.of(MigrationState.BLOCKED);
             case RETRY_OR_SKIP -> StateStyle.of(MigrationState.ROLLED_BACK);
             case REPLAN_OR_SKIP -> StateStyle.of(MigrationState.ABANDONED);
@@ -44,6 +44,7 @@ record ActionItemRow(AgendaBody.Item item) {
             case RELEASE_HOLD -> StateStyle.of(MigrationState.HELD);
             case REVIEW_PLAN, REVIEW_AMENDMENT -> StateStyle.of(PlanState.IN_REVIEW);
             case CREATE_PLAN -> StateStyle.of(PlanState.NONE);
+            case MEET_CONTROL -> new StateStyle("attention", "warn", "Control");
             case START_WAVE -> new StateStyle("program", "moving", "Wave");
             case REPAIR_AFTERCARE -> new StateStyle("attention", "bad", "Aftercare");
             case FINISH_AFTERCARE -> new StateStyle("calendar", "warn", "Overdue");

@@ -111,7 +111,7 @@ class OwnerJourneyTest {
         schedule.recordChanges();
         assertThat(readAuditOf(name)).as("before the wave is committed").doesNotContain("cutover.upcoming");
         assertThat(given().get("/ui/waves/" + name).asString())
-                .contains("0 of 2 clusters ready", "2 not assessed, 1 approved");
+                .contains("1 of 2 clusters yet to start is approved (2 not assessed)");
         given().put(API + "/program/commitments/" + name).then().statusCode(200);
 
         try (Browser browser = Browser.start()) {
