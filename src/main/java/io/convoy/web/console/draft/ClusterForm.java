@@ -32,7 +32,10 @@ public final class ClusterForm implements EditForm {
         this.cluster = cluster;
         this.wave = wave;
         FormField field = FormField.of(
-                        "wave", FieldType.ONE_OF, "Wave", "A moved cluster comes last among those that the wave lists.")
+                        "wave",
+                        FieldType.ONE_OF,
+                        "Wave",
+                        "In another wave, the cluster comes last among the listed ones.")
                 .withOptions(Options.ofValues(program.waves().stream().map(Wave::name)));
         this.waveField = wave.isEmpty() ? field : field.asRequired();
         int index =
