@@ -18,37 +18,37 @@ import java.util.TreeSet;
 record SharedTopicRate(
         Instant at,
         long end,
-        WriteRate inSource,
-        WriteRate usual,
-        WriteRate current,
+        GrowthRate inSource,
+        GrowthRate usual,
+        GrowthRate current,
         Instant since,
         Set<String> moved,
         Set<String> cleared) {
 
     private static final Duration CURRENT_HORIZON = Duration.ofMinutes(5);
 
-    static SharedTopicRate begin(WriteRate inSource, long end, Instant now) {
-        return new SharedTopicRate(now, end, inSource, inSource, WriteRate.UNKNOWN, now, Set.of(), Set.of());
+    static SharedTopicRate begin(GrowthRate inSource, long end, Instant now) {
+        return new SharedTopicRate(now, end, inSource, inSource, GrowthRate.UNKNOWN, now, Set.of(), Set.of());
     }
 
     SharedTopicRate restart(Set<String> writers, long newEnd, Instant now) {
         Set<String> stillCleared = new TreeSet<>(cleared);
         stillCleared.retainAll(writers);
-        return new SharedTopicRate(now, newEnd, inSource, usual, WriteRate.UNKNOWN, now, writers, stillCleared);
+        return new SharedTopicRate(now, newEnd, inSource, usual, GrowthRate.UNKNOWN, now, writers, stillCleared);
     }
 
     SharedTopicRate observe(long newEnd, Instant now, Duration quietTime) {
         Duration elapsed = Duration.between(at, now);
-        if (elapsed.compareTo(WriteRate.MIN_READING) < 0) {
+        if (elapsed.compareTo(GrowthRate.MIN_READING) < 0) {
             return this;
         }
-        WriteRate rate = current.add(newEnd - end, elapsed, CURRENT_HORIZON);
+        GrowthRate rate = current.add(newEnd - end, elapsed, CURRENT_HORIZON);
         boolean hasHeld = !now.isBefore(since.plus(quietTime)) && hasLasted() && !isLow(rate);
         return new SharedTopicRate(
                 now,
                 newEnd,
                 inSource,
-                cleared.equals(moved) ? usual.add(newEnd - end, elapsed, WriteRate.USUAL_HORIZON) : usual,
+                cleared.equals(moved) ? usual.add(newEnd - end, elapsed, GrowthRate.USUAL_HORIZON) : usual,
                 rate,
                 since,
                 moved,
@@ -64,7 +64,7 @@ record SharedTopicRate(
         return !at.isBefore(since.plus(Pace.MIN_TIMEOUT));
     }
 
-    private boolean isLow(WriteRate rate) {
+    private boolean isLow(GrowthRate rate) {
         double time = Math.max(rate.seconds(), (double) Pace.MIN_TIMEOUT.toSeconds());
         return inSource.rulesOut(rate.perSecond(), time) && usual.rulesOut(rate.perSecond(), time);
     }

@@ -31,7 +31,7 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
         }
         Map<String, SharedTopicRate> known =
                 context.notes().find(KEY).map(SharedTopics::rates).orElse(Map.of());
-        Map<String, WriteRate> inSource = SourceRates.load(context.notes());
+        Map<String, GrowthRate> inSource = SourceRates.load(context.notes());
         Map<String, Long> ends = sumEnds(poll);
         Set<String> started = ApplicationProgress.listIn(context.notes()).stream()
                 .filter(ApplicationProgress::isStarted)
@@ -48,7 +48,7 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
                 long end = ends.getOrDefault(topic, 0L);
                 SharedTopicRate rate = known.getOrDefault(
                         topic,
-                        SharedTopicRate.begin(inSource.getOrDefault(topic, WriteRate.UNKNOWN), end, context.now()));
+                        SharedTopicRate.begin(inSource.getOrDefault(topic, GrowthRate.UNKNOWN), end, context.now()));
                 rates.put(
                         topic,
                         !moved.equals(rate.moved()) || isFallExpected(writers, started, poll)

@@ -7,9 +7,9 @@ import java.time.Duration;
  *
  * @param squares the sum of each reading's squared records, divided by its seconds
  */
-record WriteRate(double readings, double seconds, double records, double squares) {
+record GrowthRate(double readings, double seconds, double records, double squares) {
 
-    static final WriteRate UNKNOWN = new WriteRate(0, 0, 0, 0);
+    static final GrowthRate UNKNOWN = new GrowthRate(0, 0, 0, 0);
 
     /** Shorter readings would mostly measure how long a poll takes. */
     static final Duration MIN_READING = Duration.ofSeconds(5);
@@ -27,12 +27,12 @@ record WriteRate(double readings, double seconds, double records, double squares
     private static final int STANDARD_DEVIATIONS = 5;
 
     /** A topic that has shrunk was recreated, so its rate is unknown. */
-    WriteRate add(long growth, Duration elapsed, Duration horizon) {
+    GrowthRate add(long growth, Duration elapsed, Duration horizon) {
         double time = elapsed.toMillis() / 1000.0;
         double kept = Math.exp(-Math.min(time, MAX_FADING_SECONDS) / horizon.toSeconds());
         return growth < 0
                 ? UNKNOWN
-                : new WriteRate(
+                : new GrowthRate(
                         readings * kept + 1,
                         seconds * kept + time,
                         records * kept + growth,
