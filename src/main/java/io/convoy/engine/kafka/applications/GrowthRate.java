@@ -39,6 +39,10 @@ record GrowthRate(double readings, double seconds, double records, double square
                         squares * kept + growth / time * growth);
     }
 
+    boolean isKnown() {
+        return readings >= MIN_READINGS;
+    }
+
     double perSecond() {
         return seconds == 0 ? 0 : records / seconds;
     }
@@ -49,7 +53,7 @@ record GrowthRate(double readings, double seconds, double records, double square
      */
     boolean rulesOut(double otherPerSecond, double time) {
         double fall = perSecond() - otherPerSecond;
-        if (readings < MIN_READINGS || fall <= MIN_FALL * perSecond()) {
+        if (!isKnown() || fall <= MIN_FALL * perSecond()) {
             return false;
         }
         double variancePerSecond = Math.max(perSecond(), (squares - records * perSecond()) / (readings - 1));

@@ -31,6 +31,14 @@ record SharedTopicRate(
         return new SharedTopicRate(now, end, inSource, inSource, GrowthRate.UNKNOWN, now, Set.of(), Set.of());
     }
 
+    /** An owner may move long before answering, so a lower rate in the source counts only after an hour, or if little was known. */
+    boolean isSupersededBy(SharedTopicRate fresh) {
+        return !inSource.isKnown()
+                || fresh.inSource.perSecond() >= inSource.perSecond()
+                || inSource.seconds() < CURRENT_HORIZON.toSeconds()
+                || fresh.at.isAfter(since.plus(GrowthRate.USUAL_HORIZON));
+    }
+
     SharedTopicRate restart(Set<String> writers, long newEnd, Instant now) {
         Set<String> stillCleared = new TreeSet<>(cleared);
         stillCleared.retainAll(writers);

@@ -21,7 +21,7 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
 
     private static final NoteKey<SharedTopics> KEY = new NoteKey<>("kafka/shared-topics", SharedTopics.class);
 
-    /** Adds this poll's reading of each topic of which a writer has left the source. */
+    /** Adds this poll's reading of each topic. */
     static SharedTopics observe(CutoverPoll poll) {
         StepContext context = poll.context();
         Map<String, List<ApplicationUse>> topics = poll.graph().indexSharedOutput();
@@ -42,18 +42,19 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
                     .map(ApplicationUse::name)
                     .filter(started::contains)
                     .collect(Collectors.toCollection(TreeSet::new));
-            boolean hasStoppedWriter =
-                    writers.stream().anyMatch(writer -> poll.moveOf(writer).stage() == ApplicationMove.Stage.STOPPED);
-            if (known.containsKey(topic) || hasStoppedWriter || !moved.isEmpty()) {
-                long end = ends.getOrDefault(topic, 0L);
-                SharedTopicRate rate = known.getOrDefault(
-                        topic,
-                        SharedTopicRate.begin(inSource.getOrDefault(topic, GrowthRate.UNKNOWN), end, context.now()));
-                rates.put(
-                        topic,
-                        !moved.equals(rate.moved()) || isFallExpected(writers, started, poll)
-                                ? rate.restart(moved, end, context.now())
-                                : rate.observe(end, context.now(), ClientQuietTime.of(context.cluster())));
+            long end = ends.getOrDefault(topic, 0L);
+            SharedTopicRate fresh =
+                    SharedTopicRate.begin(inSource.getOrDefault(topic, GrowthRate.UNKNOWN), end, context.now());
+            SharedTopicRate rate = known.getOrDefault(topic, fresh);
+            boolean isInSource = writers.stream()
+                    .map(poll::moveOf)
+                    .noneMatch(move -> move.isReturning() || move.stage() == ApplicationMove.Stage.STOPPED);
+            if (isInSource && moved.isEmpty() && rate.moved().isEmpty()) {
+                rates.put(topic, rate.isSupersededBy(fresh) ? fresh : rate);
+            } else if (!moved.equals(rate.moved()) || isFallExpected(writers, started, poll)) {
+                rates.put(topic, rate.restart(moved, end, context.now()));
+            } else {
+                rates.put(topic, rate.observe(end, context.now(), ClientQuietTime.of(context.cluster())));
             }
         });
         SharedTopics observed = new SharedTopics(rates);

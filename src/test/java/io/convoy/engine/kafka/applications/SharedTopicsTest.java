@@ -66,8 +66,10 @@ class SharedTopicsTest {
             rig.clusters.copyAll();
         };
         rig.pollFor(Duration.ofMinutes(10));
+        // The owners answer some time after they have moved.
+        rig.beforePoll = () -> rig.clusters.write(NEW, "orders", after.getAsInt());
+        rig.pollFor(Duration.ofMinutes(4));
         List.of("shop", "till").forEach(rig::answerWithoutPoll);
         rig.poll();
-        rig.beforePoll = () -> rig.clusters.write(NEW, "orders", after.getAsInt());
     }
 }

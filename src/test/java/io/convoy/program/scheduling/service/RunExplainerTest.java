@@ -7,6 +7,8 @@ import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
+import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
@@ -16,6 +18,7 @@ import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.RunReport.StepReport;
 import io.convoy.migration.execution.store.RunReport.StepStatus;
 import io.convoy.migration.plan.document.SampleValues;
@@ -25,6 +28,9 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.SamplePlans;
 import io.convoy.migration.plan.model.Undo;
 import io.convoy.program.rules.admission.WithholdReason;
+import io.convoy.program.scheduling.state.RunStatus;
+import io.convoy.program.scheduling.today.ActionItem;
+import io.convoy.program.scheduling.today.RunItems;
 import io.convoy.reporting.notification.watch.RunWait;
 import java.io.IOException;
 import java.time.Duration;
@@ -208,6 +214,33 @@ class RunExplainerTest {
 
         assertThat(why.keptBy()).contains("PORT_CLOSED");
         assertThat(why.reason()).containsSubsequence("Port 7000 is closed", "timed out", "Open it", "override");
+    }
+
+    @Test
+    void anApplicationInTroubleComesBeforeTheQuestionOfItsStep() {
+        PlannedStep gate = SamplePlans.step("010-ask", new GeneralStep.Gate("Ready?"), Undo.none("It only asks."));
+        Run run = run(new RunState.Running(0))
+                .withConditions(
+                        RunConditions.Source.STEP, List.of(KafkaCode.APPLICATION_STALLED.toCondition("mail")), NOW);
+
+        Explanation why = RunExplainer.explain(
+                run,
+                Optional.of(new StepReport(
+                        gate,
+                        StepStatus.UNDER_WAY,
+                        List.of(Attempt.begin(gate.id(), Direction.FORWARD, 1, 0, NOW)
+                                .withProgress(Progress.unmeasured("Ready?"), NOW)))),
+                Optional.empty(),
+                List.of());
+
+        assertThat(why.keptBy()).contains("ASKS");
+        assertThat(why.reason()).doesNotContain("convoy answer");
+        assertThat(RunItems.list(
+                        new RunStatus(
+                                run, Optional.empty(), true, Optional.empty(), Optional.empty(), Optional.empty(), ""),
+                        JsonNotes.empty()))
+                .extracting(ActionItem::action)
+                .containsExactly("Repair the moved applications of orders");
     }
 
     private static String standing(RunState state) {
