@@ -147,6 +147,17 @@ final class ApplicationMover {
         return !move().isInSource() && !move().hasMoved();
     }
 
+    /** The step may have been answered in advance, so that answer does not pass over a webhook that is yet to be called. */
+    boolean mayBeDeferred() {
+        boolean awaitsCall = poll.hasWebhook(application)
+                && !awaitsTurn
+                && !move().hasMoved()
+                && !move().hasGoneBack()
+                && WebhookProgress.find(poll.context().notes(), dialogue.status())
+                        .isEmpty();
+        return !awaitsCall && !isInTransit();
+    }
+
     /** Returns whether the application waits for Convoy rather than for a person. */
     boolean needsFastPolls() {
         return move().stage() == Stage.STOPPED
@@ -211,7 +222,7 @@ final class ApplicationMover {
 
     private void leavePending() {
         FirstRequest.record(application.name(), poll.context());
-        dialogue.forgetQuestion();
+
         poll.store(move().enter(poll.graph().needsStop(application) ? Stage.STOPPING : Stage.RELEASED, now));
     }
 

@@ -197,6 +197,12 @@ final class CutoverPoll {
                 isStarted));
     }
 
+    boolean hasWebhook(ApplicationUse application) {
+        return declared.stream()
+                .anyMatch(entry -> entry.name().equals(application.name())
+                        && entry.webhook().isPresent());
+    }
+
     /** Sends the application back with its whole unit, whose members would otherwise stay stopped and wait for it. */
     void turnBack(ApplicationUse application) {
         graph.listUnit(application).stream()

@@ -152,7 +152,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         if (poll.findGateClosure().isEmpty() && poll.incompleteCopies().isEmpty()) {
             if (step.scope() == Scope.READERS
                     && mayEndEarly
-                    && movers.stream().noneMatch(ApplicationMover::isInTransit)) {
+                    && movers.stream().allMatch(ApplicationMover::mayBeDeferred)) {
                 movers.forEach(ApplicationMover::defer);
                 return summary.complete();
             }

@@ -153,8 +153,9 @@ final class GroupTranslation {
                 .toList();
         return new GroupMove(
                 move.status(),
-                "must start in " + datacenter + " at " + Texts.abbreviateList(starts, MAX_LISTED_OFFSETS)
-                        + " (kafka-consumer-groups.sh --describe lists these offsets), and only then " + move.detail(),
+                move.detail() + "; this holds only if it starts in " + datacenter + " at "
+                        + Texts.abbreviateList(starts, MAX_LISTED_OFFSETS)
+                        + ", which kafka-consumer-groups.sh --describe lists too",
                 rereads,
                 true);
     }

@@ -30,6 +30,9 @@ public final class ApplicationCutover {
 
     private static final int MAX_LISTED = 10;
 
+    /** A question that returns after this time is announced again. */
+    private static final Duration LONG_SUSPENSION = Duration.ofMinutes(5);
+
     private final StepContext context;
     private final String application;
 
@@ -91,9 +94,10 @@ public final class ApplicationCutover {
             save(status().withQuestion(Optional.of(opened)).withDetail(""), State.ASKED);
             recordAudit("application.asked", Map.of("action", action.name(), "text", text));
         } else if (status().state() == State.WAITING && !hasAnswer(key)) {
-            // The question was suspended, so its owner needs another notice.
             status().withDetail("").saveTo(context.notes());
-            recordAudit("application.asked", Map.of("action", action.name(), "text", text));
+            if (context.now().isAfter(status().since().plus(LONG_SUSPENSION))) {
+                recordAudit("application.asked", Map.of("action", action.name(), "text", text));
+            }
         }
         ApplicationStatus status = status();
         ApplicationQuestion question = status.question()
@@ -109,10 +113,6 @@ public final class ApplicationCutover {
 
     public boolean isLatestQuestion(String key) {
         return status().question().filter(latest -> latest.key().equals(key)).isPresent();
-    }
-
-    public void forgetQuestion() {
-        status().withQuestion(Optional.empty()).saveTo(context.notes());
     }
 
     public boolean hasAnswer(String key) {
@@ -159,7 +159,7 @@ public final class ApplicationCutover {
 
     /** Ends the part of an application that has nothing to do in this step, and withdraws any question. */
     void markUnaffected(String evidence) {
-        forgetQuestion();
+        status().withQuestion(Optional.empty()).saveTo(context.notes());
         markProven(evidence);
     }
 

@@ -12,6 +12,7 @@ import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import io.convoy.migration.webhook.delivery.HookEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +43,15 @@ class UnattendedCutoverTest {
     }
 
     @Test
+    void anAnswerInAdvanceLeavesNoReaderForAfterThePointOfNoReturn() {
+        CutoverRig rig = new CutoverRig(Optional.of(""), "orders");
+        rig.scope = Scope.READERS;
+        rig.confirmation = Optional.of("in advance");
+
+        assertThat(move(rig, 1, poll -> {})).noneMatch(Outcome.NeedsOperator.class::isInstance);
+    }
+
+    @Test
     void aStopThatABrokenMirrorEndsIsRepeated() {
         CutoverRig rig = new CutoverRig(Optional.of(""), "orders");
 
@@ -65,12 +75,13 @@ class UnattendedCutoverTest {
     }
 
     private List<Outcome> move(CutoverRig rig, int pollsPerCommit, IntConsumer faults) {
-        rig.declare(APPLICATIONS.toArray(String[]::new));
+        List<String> entries = APPLICATIONS.stream()
+                .map(entry -> entry + ", webhook: {url: 'env:HOOK'}")
+                .toList();
+        rig.declare(entries.toArray(String[]::new));
         SplitGate gate = new SplitGate(
                 rig.nextContext().notes(),
-                APPLICATIONS.stream()
-                        .map(entry -> "name: " + entry + ", webhook: {url: 'env:HOOK'}")
-                        .toArray(String[]::new));
+                entries.stream().map("name: "::concat).toArray(String[]::new));
         Position position = SplitGate.positionAt("move-applications", rig.step(), OLD, NEW);
         List<Outcome> outcomes = new ArrayList<>();
         for (int poll = 0; outcomes.stream().noneMatch(Outcome.Done.class::isInstance); poll++) {
@@ -85,7 +96,8 @@ class UnattendedCutoverTest {
             outcomes.add(gate.poll(position, context, () -> rig.advance(context)));
             gate.agreeToCalls(this::follow);
         }
-        assertThat(sides.values()).allMatch(used -> used.contains(NEW));
+        sides.forEach(
+                (name, used) -> assertThat(used).contains(rig.scope == Scope.ALL || name.equals("job") ? NEW : OLD));
         return outcomes;
     }
 
