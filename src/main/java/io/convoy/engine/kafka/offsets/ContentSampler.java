@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Compares the keys, values, headers, timestamps and order of some records of every partition with their copies. */
 public record ContentSampler(MirrorRoute route, TopicLogs source, TopicLogs destination) {
+
+    private static final int MAX_COMPARISONS = 4;
     /**
      * The comparison of one topic.
      *
@@ -49,12 +51,16 @@ public record ContentSampler(MirrorRoute route, TopicLogs source, TopicLogs dest
                 logs.keySet().stream().map(PartitionId::topic).collect(Collectors.toCollection(TreeSet::new));
         Set<String> originals = topics.stream()
                 .flatMap(topic -> route.findOriginal(topic).stream())
-                .collect(Collectors.toSet());
-        compare(originals, false).forEach((topic, result) -> {
-            if (result.difference().isEmpty()) {
-                topics.remove(route.prefix() + topic);
-            }
-        });
+                .collect(Collectors.toCollection(TreeSet::new));
+        // A comparison has no result if MirrorMaker commits between the readings of its offsets and of the copy.
+        for (int attempt = 0; attempt < MAX_COMPARISONS && !originals.isEmpty(); attempt++) {
+            compare(originals, false).forEach((topic, result) -> {
+                originals.remove(topic);
+                if (result.difference().isEmpty()) {
+                    topics.remove(route.prefix() + topic);
+                }
+            });
+        }
         topics.addAll(destination.listTopicsWithOtherProducers(logs.keySet(), route.source()));
         topics.addAll(new OwnRecordScanner(route, source, destination, notes)
                 .refresh(topic -> true)

@@ -76,4 +76,12 @@ class ContentSamplerTest {
 
         assertThat(logs.sample(true)).isEqualTo(new ContentSampler.Result(39, 1, Optional.empty()));
     }
+
+    @Test
+    void copiesThatArriveDuringTheComparisonAreNotTakenForAClientsRecords() {
+        logs.copy.copied = 100;
+        logs.copy.beforeBoundsAreRead = () -> logs.copy.copied = 200;
+
+        assertThat(logs.listTopicsWithOwnRecords()).isEmpty();
+    }
 }

@@ -35,6 +35,7 @@ public final class InMemoryLog implements RecordLogs {
     boolean hasBrokerTime;
     boolean hasOtherProducer;
     long recordsRead;
+    Runnable beforeBoundsAreRead = () -> {};
 
     /** Appends a record, and returns its offset. */
     public long append(long timestamp, long key, long value) {
@@ -60,6 +61,11 @@ public final class InMemoryLog implements RecordLogs {
         records.headMap(offset, false).descendingMap().values().removeIf(record -> !keys.add(record.key()));
     }
 
+    private Function<PartitionId, Optional<Long>> readCopiedOffsets() {
+        Optional<Long> reading = Optional.of(copied);
+        return partition -> reading;
+    }
+
     TopicLogs asTopicLogs() {
         return Stubs.create(TopicLogs.class, (method, arguments) -> switch (method) {
             case "openRecords" -> this;
@@ -67,7 +73,7 @@ public final class InMemoryLog implements RecordLogs {
             case "readStableOffsets" -> Map.of(PARTITION, Math.min(end, openTransaction));
             case "readTopicIds" -> Map.of(PARTITION.topic(), "id");
             case "listPartitionsWithKnownClients" -> Set.of();
-            case "readCopiedOffsets" -> (Function<PartitionId, Optional<Long>>) partition -> Optional.of(copied);
+            case "readCopiedOffsets" -> readCopiedOffsets();
             case "listTopicsWithOtherProducers" -> hasOtherProducer ? Set.of(PARTITION.topic()) : Set.of();
             default -> throw new AssertionError(method);
         });
@@ -75,6 +81,7 @@ public final class InMemoryLog implements RecordLogs {
 
     @Override
     public Map<PartitionId, LogBounds> readBounds(Set<String> topics) {
+        beforeBoundsAreRead.run();
         return Map.of(
                 PARTITION, new LogBounds(start, Math.min(end, openTransaction), openTransaction < end, isCompacted));
     }

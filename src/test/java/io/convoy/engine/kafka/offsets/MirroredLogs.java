@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.convoy.engine.kafka.connection.OffsetSync;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.migration.execution.store.JsonNotes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,11 @@ final class MirroredLogs {
     ContentSampler.Result sample(boolean isForward) {
         ContentSampler sampler = new ContentSampler(ROUTE, source.asTopicLogs(), copy.asTopicLogs());
         return requireNonNull(sampler.compare(TOPICS, isForward).get(InMemoryLog.PARTITION.topic()));
+    }
+
+    Set<String> listTopicsWithOwnRecords() {
+        return new ContentSampler(ROUTE, source.asTopicLogs(), copy.asTopicLogs())
+                .listTopicsWithOwnRecords(JsonNotes.empty());
     }
 
     GroupMove moveGroup(Map<PartitionId, OffsetAndMetadata> committed) {
