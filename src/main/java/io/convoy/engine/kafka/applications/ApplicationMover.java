@@ -217,7 +217,15 @@ final class ApplicationMover {
                 .or(() -> poll.findOutdatedPredecessor(application));
         awaitsTurn = reason.isPresent();
         reason.ifPresent(report);
-        return !awaitsTurn && passes(checks().checkBeforeAsking(), report);
+        if (awaitsTurn) {
+            return false;
+        }
+        List<StepObjection> backlogs = checks().checkBeforeAsking();
+        if (!backlogs.isEmpty() && checks().lastRecords().isCopyExpectedToLag()) {
+            report.accept("Waits for " + LastRecords.describe(backlogs));
+            return false;
+        }
+        return passes(backlogs, report);
     }
 
     private void leavePending() {

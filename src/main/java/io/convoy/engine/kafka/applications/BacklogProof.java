@@ -75,7 +75,7 @@ public final class BacklogProof implements ClientGateProof {
         }
         String text = "Stopped clients would have to wait for " + LastRecords.describe(backlogs);
         return Optional.of(
-                route.prefix().isPresent() && !records.noteEnds().areDue()
+                records.isCopyExpectedToLag()
                         ? Outcome.waiting(text, POLL_INTERVAL)
                         : new Outcome.Blocked(KafkaCode.BACKLOG_TOO_LARGE, text, POLL_INTERVAL));
     }

@@ -109,7 +109,12 @@ final class LastRecords {
                 : findUnread(noted, group -> true, group -> group.hasMembers() ? MAX_GROUP_LAG : 0);
     }
 
-    NotedEnds noteEnds() {
+    /** Returns whether the end offsets have only just been noted, so that a backlog is no sign of a fault. */
+    boolean isCopyExpectedToLag() {
+        return isMirrored && !noteEnds().areDue();
+    }
+
+    private NotedEnds noteEnds() {
         if (notedEnds == null) {
             notedEnds = NotedEnds.observe(
                     clusters.readConsumption(from).logs(), () -> clusters.readStableOffsets(from), from, context);
