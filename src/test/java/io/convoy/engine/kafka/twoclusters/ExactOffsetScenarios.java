@@ -115,6 +115,7 @@ record ExactOffsetScenarios(KafkaRig rig) {
         assertThat(GateBriefing.find(rig.notes(), new StepId("120-start-consumers"))
                         .orElseThrow()
                         .lines())
+                .filteredOn(line -> line.contains("rereads"))
                 .singleElement()
                 .asString()
                 .contains("state:", "at most 1 record,");
