@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that used to be answered with 500, or with more than they should be. */
 @QuarkusTest
@@ -243,5 +245,16 @@ class HostileRequestsTest {
         TokensForTests.withToken(made.get(0)).get("/api/v1/me").then().statusCode(401);
         TokensForTests.withToken(made.get(1)).get("/api/v1/me").then().statusCode(200);
         TokensForTests.withToken(reader).get("/api/v1/me").then().statusCode(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INTERVAL=0", "BYMONTH=99;BYMONTHDAY=1"})
+    void anImpossibleRecurrenceIsRefused(String part) {
+        given().contentType("text/calendar")
+                .body("BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:20260101T080000Z\nDURATION:PT1H\nRRULE:FREQ=YEARLY;"
+                        + part + "\nEND:VEVENT\nEND:VCALENDAR\n")
+                .post("/api/v1/program/calendars/impossible")
+                .then()
+                .statusCode(422);
     }
 }

@@ -70,9 +70,16 @@ public final class CalendarFile {
     public static CalendarFile parse(String text, String name, Optional<Selector> selector, ZoneId zone, Instant now) {
         ProgramSerializer.checkLength(text);
         RecurrenceRuleValidator.validate(text);
-        List<ICalendar> calendars = CalendarParser.parse(text);
+
         CalendarFile file = new CalendarFile(name, selector, zone, new ArrayList<>());
-        findActiveEvents(calendars, zone).forEach(event -> file.addOccurrences(event, now));
+        try {
+            findActiveEvents(CalendarParser.parse(text), zone).forEach(event -> file.addOccurrences(event, now));
+        } catch (AssertionError e) {
+            // The library reports a month that does not exist in this way, in events and in time zones.
+            throw Refusal.invalid(
+                    "The calendar has a DTSTART or RRULE with a date that does not exist; nothing was changed",
+                    List.of());
+        }
         file.occurrences.sort(
                 Comparator.comparing(occurrence -> occurrence.span().from()));
         if (file.occurrences.isEmpty()) {

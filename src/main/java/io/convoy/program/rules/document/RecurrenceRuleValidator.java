@@ -18,7 +18,7 @@ final class RecurrenceRuleValidator {
 
     /** Matches the parts of a rule that the parser applies or that have no effect. The parser ignores all others. */
     private static final Pattern KNOWN_PART = Pattern.compile(
-            "(FREQ|UNTIL|INTERVAL|WKST|BY(HOUR|DAY|MONTHDAY|YEARDAY|WEEKNO|MONTH|SETPOS)|X-[^=]*)=.*|COUNT=0*[1-9]\\d*|RSCALE=GREGORIAN|SKIP=OMIT");
+            "(FREQ|UNTIL|WKST|BY(HOUR|DAY|MONTHDAY|YEARDAY|WEEKNO|MONTH|SETPOS)|X-[^=]*)=.*|(COUNT|INTERVAL)=0*[1-9]\\d*|RSCALE=GREGORIAN|SKIP=OMIT");
 
     private RecurrenceRuleValidator() {}
 

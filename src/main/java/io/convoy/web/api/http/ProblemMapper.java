@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.io.UnsupportedEncodingException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.Collection;
@@ -23,9 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jboss.logging.Logger;
+import org.jboss.resteasy.reactive.common.providers.serialisers.MapAsFormUrlEncodedProvider;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
+import org.jboss.resteasy.reactive.server.core.multipart.FormParserFactory;
 
 /** Maps all exceptions of the API to problem responses. */
 class ProblemMapper {
@@ -163,6 +167,13 @@ class ProblemMapper {
         if (sizeRefusal.isPresent()) {
             return mapRefusal(sizeRefusal.get(), uri);
         }
+        if (failure instanceof UnsupportedEncodingException) {
+            return ProblemResponses.of(415, "The body's charset is not supported: send UTF-8", uri.getPath());
+        }
+        if (isMalformedForm(failure)) {
+            return ProblemResponses.of(
+                    400, "The form is malformed or incomplete; nothing was changed. Send it again", uri.getPath());
+        }
         if (failure instanceof StaleEpochException || DatabaseFailure.isConflict(failure)) {
             LOG.infof(failure, "A request for %s conflicted with another change", uri.getPath());
             return ProblemResponses.of(
@@ -206,5 +217,17 @@ class ProblemMapper {
         return Response.fromResponse(ProblemResponses.of(503, detail, uri.getPath()))
                 .header(HttpHeaders.RETRY_AFTER, DATABASE_RETRY_AFTER.toSeconds())
                 .build();
+    }
+
+    /** RESTEasy's parsers of forms have no exception type of their own. A failure to store an upload is not the caller's fault. */
+    private static boolean isMalformedForm(Exception failure) {
+        List<String> classes = Stream.of(ExceptionUtils.getRootCause(failure).getStackTrace())
+                .map(StackTraceElement::getClassName)
+                .toList();
+        return classes.stream()
+                        .anyMatch(name -> name.startsWith(FormParserFactory.class.getPackageName())
+                                || name.equals(MapAsFormUrlEncodedProvider.class.getName()))
+                && classes.stream()
+                        .noneMatch(name -> name.startsWith("sun.nio.fs.") || name.startsWith("sun.nio.ch.File"));
     }
 }

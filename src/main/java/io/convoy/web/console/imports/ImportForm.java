@@ -44,7 +44,8 @@ record ImportForm(String fileName, SourceFile file, SortedMap<String, String> fi
     static ImportForm read(MultipartFormDataInput input) {
         SortedMap<String, String> fields = new TreeMap<>();
         input.getValues().forEach((name, values) -> values.stream()
-                .filter(value -> !value.isFileItem() && !value.getValue().isBlank())
+                .filter(value ->
+                        name != null && !value.isFileItem() && !value.getValue().isBlank())
                 .forEach(value -> fields.put(name, value.getValue().strip())));
         String carriedContent = Objects.requireNonNullElse(fields.remove("content"), "");
         String carriedName = Objects.requireNonNullElse(fields.remove("name"), "");
