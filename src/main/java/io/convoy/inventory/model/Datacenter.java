@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 public record Datacenter(
         String name, String provider, String region, NodeLayout layout, Optional<NodeLayout> controllers) {
 
+    /** The placeholder for a name, provider, region or rack that no imported file gives. */
+    public static final String UNKNOWN = "unknown";
+
     public Datacenter {
         ValueSyntax.requireIdentifier(name);
         ValueSyntax.requireLowerCaseIdentifier(provider);
@@ -65,7 +68,7 @@ public record Datacenter(
 
     /** Returns whether the source of the import, such as a table without a rack column, did not name the racks. */
     public boolean hasUnknownRacks() {
-        return racks().equals(List.of("unknown"));
+        return racks().equals(List.of(UNKNOWN));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.convoy.inventory.store;
 import io.convoy.common.base.Plurals;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.UndiscoveredFact;
 import java.util.stream.Collectors;
 
 /**
@@ -18,7 +19,11 @@ final class ClusterSummaryText {
                 .map(datacenter -> datacenter.provider() + "/" + datacenter.region())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return cluster.kind().word() + " " + cluster.version() + ", " + Plurals.format(cluster.nodeCount(), "node")
+        return cluster.kind().word() + " "
+                + (UndiscoveredFact.VERSION.isOpenIn(cluster) ? "of an unknown version" : cluster.version()) + ", "
+                + (UndiscoveredFact.NODES.isOpenIn(cluster)
+                        ? "undiscovered nodes"
+                        : Plurals.format(cluster.nodeCount(), "node"))
                 + " in " + locations
                 + cluster.dataSize().map(size -> ", " + size).orElse("");
     }

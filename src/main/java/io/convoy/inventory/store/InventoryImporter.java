@@ -21,6 +21,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.SharedEnsembles;
 import io.convoy.inventory.model.SimulatedClusters;
+import io.convoy.inventory.model.UndiscoveredFact;
 import io.convoy.inventory.store.FleetResolution.ResolvedFleet;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -146,6 +147,11 @@ public class InventoryImporter {
     public ImportResult importFleet(
             ImportSources sources, Optional<String> fleetName, RemovalPolicy removal, WriteRequest request) {
         ReadResult readResult = readSources(sources, fleetName);
+        if (removal.requested() && readResult.hasSkippedClusters()) {
+            throw Refusal.invalid(
+                    "The table has incomplete rows, whose clusters would be removed; nothing was stored. Import it without prune (--prune), which lists them",
+                    List.of());
+        }
         PendingImport pending = editor.resolveThenLock(request, () -> resolve(readResult));
         String digests = sources.files().stream()
                 .map(file -> Digest.of(file.content()).value())
@@ -197,6 +203,7 @@ public class InventoryImporter {
                         read.origin(),
                         read.providedColumns(),
                         read.clustersWithEnvironment(),
+                        read.hasSkippedClusters(),
                         read.report())
                 : read;
     }
@@ -250,6 +257,10 @@ public class InventoryImporter {
                 .map(imported -> {
                     Cluster own = stored.getOrDefault(imported.name(), ResolvedCluster.withoutRules(imported))
                             .own();
+                    if (moved.contains(own.name()) && UndiscoveredFact.NODES.isOpenIn(imported)) {
+                        // Without nodes, the row cannot show whether it describes the old side or the new one.
+                        return own;
+                    }
                     return mergeWithStored(
                             imported, moved.contains(own.name()) ? keepNamesakes(own, imported) : own, readResult);
                 })

@@ -6,6 +6,7 @@ import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.NodeLayout;
+import io.convoy.inventory.model.UndiscoveredFact;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,11 @@ import java.util.stream.Collectors;
 record StoredLayoutMerger(ClusterName cluster, Datacenter imported, Datacenter stored) {
 
     static List<Datacenter> mergeDatacenters(Cluster imported, Cluster stored) {
+        if (UndiscoveredFact.NODES.isOpenIn(imported) && !UndiscoveredFact.NODES.isOpenIn(stored)) {
+            return stored.datacenters().stream()
+                    .map(datacenter -> updateRegion(datacenter, imported, stored))
+                    .toList();
+        }
         return imported.datacenters().stream()
                 .map(datacenter -> new StoredLayoutMerger(
                                 imported.name(),
@@ -32,6 +38,20 @@ record StoredLayoutMerger(ClusterName cluster, Datacenter imported, Datacenter s
                                         .orElse(datacenter))
                         .merge())
                 .toList();
+    }
+
+    /** Takes only the provider and region from a table that leaves the nodes open. */
+    private static Datacenter updateRegion(Datacenter datacenter, Cluster imported, Cluster stored) {
+        Datacenter stated =
+                imported.datacenters().size() == 1 && stored.datacenters().size() == 1
+                        ? imported.datacenters().get(0)
+                        : imported.findDatacenter(datacenter.name()).orElse(datacenter);
+        return new Datacenter(
+                datacenter.name(),
+                stated.provider().equals(Datacenter.UNKNOWN) ? datacenter.provider() : stated.provider(),
+                stated.region().equals(Datacenter.UNKNOWN) ? datacenter.region() : stated.region(),
+                datacenter.layout(),
+                datacenter.controllers());
     }
 
     Datacenter merge() {

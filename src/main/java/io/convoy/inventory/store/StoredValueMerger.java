@@ -12,6 +12,7 @@ import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
+import io.convoy.inventory.model.UndiscoveredFact;
 import io.convoy.inventory.targets.TargetField;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,17 @@ final class StoredValueMerger {
             return imported;
         }
         StoredValueMerger merger = new StoredValueMerger(stored, sourceKind, providedColumns, hasExplicitEnvironment);
-        return merger.mergeCluster(imported, merger.mergeProfile(imported.profile()));
+        return merger.labelUndiscoveredFacts(merger.mergeCluster(imported, merger.mergeProfile(imported)), imported);
+    }
+
+    /** A fact stays undiscovered only if neither the import nor the stored entry has it. */
+    private Cluster labelUndiscoveredFacts(Cluster merged, Cluster imported) {
+        List<UndiscoveredFact> open = UndiscoveredFact.listOpen(imported).stream()
+                .filter(fact -> fact.isOpenIn(stored))
+                .toList();
+        Map<String, String> labels = new TreeMap<>(merged.labels());
+        labels.compute(UndiscoveredFact.LABEL, (label, old) -> open.isEmpty() ? null : UndiscoveredFact.describe(open));
+        return merged.withLabels(labels);
     }
 
     private Cluster mergeCluster(Cluster imported, ClusterProfile profile) {
@@ -82,14 +93,14 @@ final class StoredValueMerger {
     }
 
     /**
-     * Takes the imported name and version, and merges the data size and the {@code standing}, which is the cluster's
+     * Takes the imported name, and merges the version, the data size and the {@code standing}, which is the cluster's
      * environment, tier, owner and labels.
      */
-    private ClusterProfile mergeProfile(ClusterProfile imported) {
+    private ClusterProfile mergeProfile(Cluster imported) {
         return new ClusterProfile(
                 imported.name(),
-                imported.version(),
-                mergeOwnership(imported.standing()),
+                UndiscoveredFact.VERSION.isOpenIn(imported) ? stored.version() : imported.version(),
+                mergeOwnership(imported.profile().standing()),
                 imported.dataSize().or(() -> isProvidedByTable("data_size") ? Optional.empty() : stored.dataSize()));
     }
 

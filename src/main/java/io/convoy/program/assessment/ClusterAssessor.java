@@ -10,6 +10,7 @@ import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.SimulatedClusters;
+import io.convoy.inventory.model.UndiscoveredFact;
 import io.convoy.inventory.store.ClusterResolver;
 import io.convoy.inventory.store.InventoryEditor;
 import io.convoy.inventory.store.InventoryStore;
@@ -139,6 +140,12 @@ class ClusterAssessor {
                     "access",
                     "The inventory does not say how to reach the cluster.",
                     "Add a column of contact points to the table, or a rule with access."));
+        }
+        if (!sandbox.isEnabled() && !UndiscoveredFact.listOpen(cluster).isEmpty()) {
+            findings.add(blocker(
+                    "inventory",
+                    "The inventory lacks the cluster's version or nodes.",
+                    "Run convoy assess --adopt, or complete the table."));
         }
         if (cluster.target().isEmpty() || (!sandbox.isEnabled() && SimulatedClusters.hasRehearsalTarget(cluster))) {
             findings.add(blocker(

@@ -15,6 +15,7 @@ import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.NodeDirectory;
+import io.convoy.inventory.model.UndiscoveredFact;
 import io.convoy.inventory.store.ResolvedCluster;
 import io.convoy.inventory.targets.TargetField;
 import java.util.ArrayList;
@@ -102,6 +103,8 @@ final class DiscoveredEntry {
                         .toList()));
         Map<String, String> labels = new TreeMap<>();
         own.labels().forEach((label, value) -> labels.put(renameLabel(label), value));
+        Optional.ofNullable(labels.remove(UndiscoveredFact.LABEL))
+                .ifPresent(facts -> differences.add(facts + ": unknown in the inventory"));
         return own.<Cluster>match(
                         cassandra -> new CassandraCluster(profile, datacenters, own.access(), target),
                         kafka -> new KafkaCluster(profile, datacenters, own.access(), target, correctMetadata()))
@@ -117,6 +120,10 @@ final class DiscoveredEntry {
 
     /** Kafka reveals only its major and minor version, and sometimes only that of its protocol. */
     private String correctVersion() {
+        if (UndiscoveredFact.VERSION.isOpenIn(own)) {
+            differences.add("discovered version: " + live.version());
+            return live.version();
+        }
         if ((own.version() + ".").startsWith(live.version() + ".")
                 || live.labels().containsKey("version-guessed-from")) {
             return own.version();
@@ -159,6 +166,15 @@ final class DiscoveredEntry {
     private List<Datacenter> correctRing() {
         List<Datacenter> running = new ArrayList<>(live.datacenters());
         running.removeIf(datacenter -> plannedNames.contains(datacenter.name()));
+        Datacenter first = own.datacenters().get(0);
+        if (UndiscoveredFact.NODES.isOpenIn(own)
+                && own.datacenters().size() == 1
+                && first.region().equals(Datacenter.UNKNOWN)) {
+            // The entry names no region that could be given to the wrong datacenter.
+            return running.stream()
+                    .map(found -> correctDatacenter(first, found.name(), found.nodes(live.name())))
+                    .toList();
+        }
         List<Datacenter> unmatched = new ArrayList<>(own.datacenters());
         Map<Datacenter, Datacenter> matches = new HashMap<>();
         List<BiPredicate<Datacenter, Datacenter>> criteria = List.of(
@@ -232,7 +248,9 @@ final class DiscoveredEntry {
     private Datacenter correctDatacenter(Datacenter stated, String name, List<Node> found) {
         newNames.put(stated.name(), name);
         noteDifference("datacenter", stated.name(), name);
-        noteDifference("nodes of " + name, stated.nodeCount(), found.size());
+        if (!UndiscoveredFact.NODES.isOpenIn(own)) {
+            noteDifference("nodes of " + name, stated.nodeCount(), found.size());
+        }
         List<Node> nodes =
                 found.stream().map(node -> correctNode(stated, name, node)).toList();
         List<Node> before = stated.nodes(own.name());

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DiscoveredEntryTest {
 
@@ -102,5 +104,21 @@ class DiscoveredEntryTest {
                 .isPresent();
         assertThat(compare(outdated, running).findEntryWithUnlistedBrokers(outdated))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cassandra,4.1.10,9042,west", "kafka,3.9,9092,east"})
+    void aNameWithAContactPointIsCompleted(String kind, String version, int port, String secondDatacenter) {
+        String running = "z,%1$s,%2$s,u,u,east,n1,127.0.0.1,r1\nz,%1$s,%2$s,u,u,%3$s,n2,127.0.0.2,r2"
+                .formatted(kind, version, secondDatacenter);
+
+        Cluster completed = compare(read("cluster,contact points\na,127.0.0.1:" + port), running)
+                .corrected()
+                .orElseThrow();
+
+        assertThat(completed.version()).isEqualTo(version);
+        assertThat(completed.nodeCount()).isEqualTo(2);
+        assertThat(completed.labels()).isEmpty();
+        assertThat(compare(completed, running).differences()).isEmpty();
     }
 }

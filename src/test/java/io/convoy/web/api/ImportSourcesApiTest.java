@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.PostgresForTests;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.MultipartForm;
+import io.convoy.inventory.model.UndiscoveredFact;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -105,5 +106,26 @@ class ImportSourcesApiTest {
                 .then()
                 .statusCode(422)
                 .body("detail", containsString("no part 'file'"));
+    }
+
+    @Test
+    void openCellsAreNotPlannedWithAndNeitherReplaceNorPruneWhatIsStored() {
+        String imports = "/api/v1/inventory/imports?fleet=tracker";
+        String header = "cluster,kind,version,provider,region,nodes,contact points\n";
+        String open = header + "tracked,kafka,TBD,aws,us-east-1,TBD,127.66.0.1:1\n";
+        given().body(open).post(imports).then().statusCode(200);
+        given().post("/api/v1/clusters/tracked/plans").then().statusCode(409).body("detail", containsString("--adopt"));
+
+        given().body(header + "tracked,kafka,3.9.1,aws,us-east-1,3,127.66.0.1:1\n")
+                .post(imports)
+                .then()
+                .statusCode(200);
+
+        assertThat(get("/api/v1/clusters/tracked").asString()).doesNotContain(UndiscoveredFact.LABEL);
+        given().body(open).post(imports).then().body("unchanged", equalTo(1));
+        given().body(open + "untracked,kafka,TBD,aws,us-east-1,3,\n")
+                .post(imports + "&prune=true")
+                .then()
+                .statusCode(422);
     }
 }

@@ -83,6 +83,7 @@ public final class InventoryReader {
                 detectOrigin(collector),
                 collector.listProvidedColumns(),
                 collector.clustersWithEnvironment(),
+                collector.hasSkippedClusters(),
                 problems.notes().toReport());
     }
 
@@ -109,12 +110,14 @@ public final class InventoryReader {
      * @param providedColumns the columns, or equivalent fields of a tool's output, for which the files have a value
      * @param clustersWithEnvironment the clusters whose environment (such as production or staging) was stated rather
      *     than guessed
+     * @param hasSkippedClusters whether a table names clusters that the fleet lacks, because their rows are incomplete
      */
     public record ReadResult(
             Fleet fleet,
             SourceKind origin,
             Set<String> providedColumns,
             Set<String> clustersWithEnvironment,
+            boolean hasSkippedClusters,
             SourceReport report) {
 
         public ReadResult {

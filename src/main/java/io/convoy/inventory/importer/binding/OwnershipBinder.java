@@ -71,6 +71,10 @@ final class OwnershipBinder {
         if (entry.value() instanceof Scalar scalar) {
             return Optional.of(scalar.text());
         }
+        if (entry.value().isNothing()) {
+            problems.notes().addIgnored(entry.key(), "label " + Quoted.of(key) + " has no value");
+            return Optional.empty();
+        }
         String actualType = entry.value().description();
         problems.add(entry.value().place(), "Label " + Quoted.of(key) + " must be a single value, not " + actualType);
         return Optional.empty();

@@ -4,6 +4,7 @@ import io.convoy.inventory.importer.merge.ClusterIdentity;
 import io.convoy.inventory.importer.merge.Column;
 import io.convoy.inventory.importer.merge.FactCollector;
 import io.convoy.inventory.importer.merge.FactRow;
+import io.convoy.inventory.importer.merge.MappingAdvice;
 import io.convoy.inventory.importer.merge.NameMeaning;
 import io.convoy.inventory.importer.merge.OtherProduct;
 import io.convoy.inventory.importer.syntax.SourceItem.Scalar;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -102,6 +104,7 @@ final class AnsibleHosts {
         if (collector.rowCount() == rowsBefore) {
             // Invalid hosts are the cause, rather than an inventory without clusters.
             collector.problems().throwIfAny();
+            proposeMapping();
         }
         guesser.reportDividedGroups();
         leftOutByReason.forEach((reason, leftOut) -> collector.leaveOut(
@@ -111,6 +114,33 @@ final class AnsibleHosts {
                                 .map(host -> host.name().replaceFirst("=.*", "=…"))
                                 .collect(Collectors.joining(", "))
                         + ")"));
+    }
+
+    /** Proposes the groups whose hosts are named after a product as clusters, or else all groups that may hold nodes. */
+    private void proposeMapping() {
+        List<AnsibleGroup> candidates = groups.values().stream()
+                .filter(group -> !group.hosts().isEmpty() && group.kinds().isEmpty() && !group.isExcluded())
+                .toList();
+        Optional<String> kind =
+                candidates.stream().flatMap(AnsibleHosts::listKindsOfHostNames).findFirst();
+        Map<String, String> clusters = candidates.stream()
+                .filter(group -> kind.isEmpty() || listKindsOfHostNames(group).anyMatch(kind.get()::equals))
+                .collect(Collectors.toMap(
+                        AnsibleGroup::name,
+                        group -> group.name().toLowerCase(Locale.ROOT).replace('_', '-')));
+        if (!clusters.isEmpty()) {
+            collector
+                    .problems()
+                    .setAdvice(MappingAdvice.format(
+                            collector.mapping(),
+                            Map.of(),
+                            clusters,
+                            Map.of(Column.KIND, kind.orElse(MappingAdvice.placeholderFor(Column.KIND)))));
+        }
+    }
+
+    private static Stream<String> listKindsOfHostNames(AnsibleGroup group) {
+        return group.hosts().stream().flatMap(host -> NameMeaning.of(host).findNodeKind().stream());
     }
 
     /** Adds one row for each product that the host's groups, or else its variables, say that it runs. */

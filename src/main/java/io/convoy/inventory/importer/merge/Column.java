@@ -116,6 +116,18 @@ public enum Column {
                 .findFirst();
     }
 
+    /** Returns the required columns for which a table with the given ones has no substitute. */
+    public static List<Column> listMissing(Set<Column> present, SourceMapping mapping) {
+        return REQUIRED.stream()
+                .filter(column ->
+                        !present.contains(column) && mapping.findDefault(column).isEmpty())
+                .filter(column -> column != NODES || !(present.contains(HOST) || present.contains(ADDRESS)))
+                .filter(column -> column != DATACENTER
+                        || !(present.contains(REGION)
+                                || mapping.findDefault(REGION).isPresent()))
+                .toList();
+    }
+
     /** Returns whether the header is a synonym of this column, as opposed to a typing error. */
     public boolean hasSynonym(String header) {
         return containsWord(synonyms, normalizeName(header));
@@ -125,7 +137,8 @@ public enum Column {
         if (header.length() > MAX_HEADER_LENGTH) {
             return false;
         }
-        String normalized = normalizeName(UNIT.matcher(header).replaceFirst(""));
+        String normalized =
+                normalizeName(UNIT.matcher(LabelColumns.toNarrow(header)).replaceFirst(""));
         String columnName = normalizeName(name());
         return containsWord(synonyms, normalized)
                 || NearestWord.editDistance(columnName, normalized) <= (columnName.length() > 5 ? 2 : 1);

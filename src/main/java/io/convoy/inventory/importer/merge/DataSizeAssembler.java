@@ -5,13 +5,16 @@ import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.SourceItem.Scalar;
 import io.convoy.inventory.importer.syntax.SourceLocation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Determines a cluster's data size from the rows of an inventory import: the stated size if there is one, or else the
@@ -26,11 +29,16 @@ final class DataSizeAssembler {
     private final List<Scalar> hostSizes = new ArrayList<>();
     private final Set<String> countedHosts = new HashSet<>();
     private final List<FactRow> tableHosts = new ArrayList<>();
+    /** The rows of tables that count nodes, by file. */
+    private final Map<String, List<FactRow>> countedRows = new LinkedHashMap<>();
+
+    private final String subject;
     private long totalLoadBytes;
 
     DataSizeAssembler(String subject, ProblemCollector problems) {
         this.clusterFacts = new MergedFacts(subject, problems);
         this.problems = problems;
+        this.subject = subject;
     }
 
     void add(FactRow row) {
@@ -40,8 +48,14 @@ final class DataSizeAssembler {
         row.findValue(Column.LOAD)
                 .filter(load -> tryMarkCounted(row))
                 .ifPresent(load -> totalLoadBytes += parseBytes(load));
+        if (row.isFromTable() && !row.isHost()) {
+            countedRows
+                    .computeIfAbsent(row.location().fileName(), file -> new ArrayList<>())
+                    .add(row);
+            return;
+        }
         row.findValue(Column.DATA_SIZE).ifPresent(size -> {
-            if (row.isHost() && row.isFromTable()) {
+            if (row.isFromTable()) {
                 hostSizes.add(size);
             } else {
                 clusterFacts.add("dataSize", size);
@@ -56,16 +70,12 @@ final class DataSizeAssembler {
      */
     private boolean tryMarkCounted(FactRow row) {
         boolean isNew = !isCounted(row);
-        listKeys(row).forEach(countedHosts::add);
+        row.listHostKeys().forEach(countedHosts::add);
         return isNew;
     }
 
     private boolean isCounted(FactRow row) {
-        return listKeys(row).anyMatch(countedHosts::contains);
-    }
-
-    private static Stream<String> listKeys(FactRow row) {
-        return Stream.of(row.getText(Column.ADDRESS), row.getText(Column.HOST)).filter(key -> !key.isEmpty());
+        return row.listHostKeys().anyMatch(countedHosts::contains);
     }
 
     /** Finds a host without an amount in a table that has amounts for other hosts. Their sum would be too small. */
@@ -81,6 +91,7 @@ final class DataSizeAssembler {
     }
 
     Optional<Scalar> computeTotal(SourceLocation location) {
+        countedRows.values().forEach(this::resolveCountedRows);
         resolveHostSizes();
         if (clusterFacts.has("dataSize")) {
             return clusterFacts.entries().values().stream()
@@ -114,6 +125,64 @@ final class DataSizeAssembler {
             problems.notes().addGuess(first.place(), "data_size differs from host to host: the cluster has their sum");
             hostSizes.forEach(size -> totalLoadBytes += parseBytes(size));
         }
+    }
+
+    /** A single size is the whole cluster's, however often it is repeated. Different sizes are those of the datacenters, or of the rows if they differ within one. */
+    private void resolveCountedRows(List<FactRow> rows) {
+        List<Scalar> sizes = listDistinctSizes(rows);
+        if (sizes.isEmpty()) {
+            return;
+        }
+        Scalar first = sizes.get(0);
+        Collection<List<FactRow>> datacenters = rows.stream()
+                .collect(Collectors.groupingBy(
+                        row -> row.getText(Column.DATACENTER).toLowerCase(Locale.ROOT)))
+                .values();
+        // A dash stands for the size above, but a remark such as TBD leaves a part of the cluster open.
+        boolean isPartlyOpen = datacenters.stream()
+                .filter(datacenter -> listDistinctSizes(datacenter).isEmpty())
+                .flatMap(List::stream)
+                .flatMap(row -> row.findUnknown(Column.DATA_SIZE).stream())
+                .anyMatch(cell -> !cell.text().matches("\\p{Pd}+"));
+        if (sizes.size() == 1 && !isPartlyOpen) {
+            clusterFacts.add("dataSize", first);
+            if (datacenters.size() > 1) {
+                problems.notes()
+                        .addGuess(
+                                first.place(),
+                                "one data_size for several datacenters is the whole cluster's; if it is a datacenter's, write their sum instead");
+            }
+            return;
+        }
+        boolean isPerRow = datacenters.stream()
+                .anyMatch(datacenter -> listDistinctSizes(datacenter).size() > 1);
+        List<List<Scalar>> parts = (isPerRow ? rows.stream().map(List::of) : datacenters.stream())
+                .filter(part -> !part.stream().allMatch(FactRow::isController))
+                .map(DataSizeAssembler::listDistinctSizes)
+                .toList();
+        String part = isPerRow ? "row" : "datacenter";
+        if (parts.stream().anyMatch(List::isEmpty)) {
+            problems.notes().addIgnored(first.place(), "the data size of " + subject + ": a " + part + " has none");
+        } else {
+            problems.notes()
+                    .addGuess(
+                            first.place(),
+                            "data_size differs from " + part + " to " + part + ": the cluster has their sum");
+            clusterFacts.add(
+                    "dataSize",
+                    new Scalar(
+                            first.place(),
+                            parts.stream()
+                                            .mapToLong(size -> parseBytes(size.get(0)))
+                                            .sum() + "B"));
+        }
+    }
+
+    private static List<Scalar> listDistinctSizes(List<FactRow> rows) {
+        Map<String, Scalar> sizes = new LinkedHashMap<>();
+        rows.forEach(row -> row.findValue(Column.DATA_SIZE)
+                .ifPresent(size -> sizes.putIfAbsent(size.text().toLowerCase(Locale.ROOT), size)));
+        return List.copyOf(sizes.values());
     }
 
     private long parseBytes(Scalar size) {

@@ -1,5 +1,7 @@
 package io.convoy.inventory.importer.merge;
 
+import static io.convoy.inventory.model.Datacenter.UNKNOWN;
+
 import io.convoy.inventory.importer.merge.NodeAssembler.NodeDraft;
 import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.SourceItem;
@@ -36,12 +38,6 @@ final class DatacenterAssembler {
 
     private static final Map<String, String> RACK_COLUMNS = Map.of("name", "rack", "nodes", "nodes");
     private static final Map<String, String> NODE_COLUMNS = Map.of("name", "host", "rack", "rack");
-
-    /**
-     * The placeholder for a rack, datacenter, provider or region that the imported files do not name. The discovery of
-     * running clusters uses the same placeholder.
-     */
-    private static final String UNKNOWN = "unknown";
 
     /** The cluster's name as messages show it. */
     private final String subject;
@@ -105,11 +101,15 @@ final class DatacenterAssembler {
         row.findValue(Column.NODE_SIZE)
                 .ifPresent(fact -> rack.add("nodeSize", normalizer.normalize(Column.NODE_SIZE, fact)));
         mapping.fillDefault(Column.RACK, rack, "name");
+        mapping.fillDefault(Column.NODES, rack, "nodes");
         mapping.fillDefault(Column.NODE_SIZE, rack, "nodeSize");
-        if (!row.isFromTable() && !rack.has("name")) {
+        if (!rack.has("name")) {
             rack.add("name", new Scalar(row.location(), UNKNOWN));
         }
-        if (!isCountedElsewhere(resolveDatacenterName(row), rack, row)) {
+        boolean isSparePlaceholder = row.isFromTable()
+                && row.isGuessed(Column.NODES)
+                && !datacenter.members(row.isController()).isEmpty();
+        if (!isSparePlaceholder && !isCountedElsewhere(resolveDatacenterName(row), rack, row)) {
             datacenter
                     .members(row.isController())
                     .racks()
@@ -218,7 +218,7 @@ final class DatacenterAssembler {
         copyValue(facts, Column.NODE_SIZE, nodeFacts, "nodeSize");
         mapping.fillDefault(Column.RACK, nodeFacts, "rack");
         mapping.fillDefault(Column.NODE_SIZE, nodeFacts, "nodeSize");
-        if (!node.fromTable() && !nodeFacts.has("rack")) {
+        if (!nodeFacts.has("rack")) {
             nodeFacts.add("rack", new Scalar(node.location(), UNKNOWN));
         }
         datacenter

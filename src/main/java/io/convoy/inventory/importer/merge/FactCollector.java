@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ public final class FactCollector {
 
     private final Set<String> requestedOwners = new HashSet<>();
 
+    private final Set<String> skippedClusters = new TreeSet<>();
     private final Set<String> clustersWithEnvironment = new HashSet<>();
     private final Map<String, CountedLayout> layoutsByClusterId = new HashMap<>();
 
@@ -191,7 +193,10 @@ public final class FactCollector {
         noteUnusedVariables();
         Map<String, ClusterAssembler> clusters = new LinkedHashMap<>();
         VersionResolver versions = new VersionResolver(mapping, problems);
-        groupRowsByCluster().forEach((name, clusterRows) -> {
+        Map<String, List<FactRow>> rowsByCluster = groupRowsByCluster();
+        List<MissingCells> importable = resolveMissingCells(rowsByCluster);
+        rowsByCluster.keySet().removeAll(skippedClusters);
+        rowsByCluster.forEach((name, clusterRows) -> {
             ClusterAssembler cluster = new ClusterAssembler(clusterRows.get(0), name, mapping, problems);
             clusterRows.forEach(cluster::add);
             clusters.put(name, cluster);
@@ -199,6 +204,9 @@ public final class FactCollector {
         });
         versions.resolveAll().forEach((name, version) -> Objects.requireNonNull(clusters.get(name))
                 .setVersion(version));
+        importable.stream().filter(missing -> missing.lacks(Column.VERSION)).forEach(missing -> Objects.requireNonNull(
+                        clusters.get(missing.cluster()))
+                .setVersion(new Scalar(SourceLocation.root(1, 1), MissingCells.PLACEHOLDER_VERSION)));
 
         int problemsBefore = problems.count();
         clusters.values().forEach(cluster -> cluster.fillMissingValues(mapping));
@@ -211,6 +219,31 @@ public final class FactCollector {
         return buildDocument(
                 fleetName,
                 clusters.values().stream().map(ClusterAssembler::buildTree).toList());
+    }
+
+    /** Skips the clusters that cannot be completed, and returns the others. If none is left, the missing values are errors. */
+    private List<MissingCells> resolveMissingCells(Map<String, List<FactRow>> rowsByCluster) {
+        List<MissingCells> all = rowsByCluster.entrySet().stream()
+                .map(cluster -> MissingCells.find(cluster.getKey(), cluster.getValue(), this))
+                .toList();
+        List<MissingCells> importable =
+                all.stream().filter(MissingCells::canImport).toList();
+        if (importable.isEmpty()) {
+            all.forEach(MissingCells::reportPlaceholders);
+            problems.throwIfAny();
+            return importable;
+        }
+        all.stream().filter(missing -> !missing.canImport()).forEach(missing -> {
+            missing.noteSkipped();
+            skippedClusters.add(missing.cluster());
+        });
+        importable.forEach(MissingCells::leaveToDiscovery);
+        return importable;
+    }
+
+    /** Returns whether {@link #buildDocument} has skipped rows that lack a required value. */
+    public boolean hasSkippedClusters() {
+        return !skippedClusters.isEmpty();
     }
 
     private void noteUnusedVariables() {

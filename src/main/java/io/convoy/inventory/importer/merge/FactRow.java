@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The format-independent form of one imported table row, or of one entry in another tool's output. It holds values,
@@ -21,6 +22,7 @@ public final class FactRow {
     private final boolean fromTable;
     private final Map<Column, Scalar> facts = new EnumMap<>(Column.class);
     private final Map<String, Scalar> labels = new LinkedHashMap<>();
+    private final Map<Column, Scalar> unknownCells = new EnumMap<>(Column.class);
     private final Set<Column> guessedColumns = EnumSet.noneOf(Column.class);
 
     /** The values for the {@code access.kubernetes} section of the cluster's inventory entry. */
@@ -37,7 +39,7 @@ public final class FactRow {
         this.fromTable = fromTable;
     }
 
-    /** Creates a row of a hand-written table. A missing required value is an error. */
+    /** Creates a row of a hand-written table. {@link MissingCells} finds the required values that it lacks. */
     public static FactRow fromTable(SourceLocation location) {
         return new FactRow(location, true);
     }
@@ -65,6 +67,25 @@ public final class FactRow {
         guessedColumns.add(column);
     }
 
+    FactRow without(Column column) {
+        facts.remove(column);
+        return this;
+    }
+
+    /** Keeps the text of a cell that states no value, such as {@code TBD}, so that messages can quote it. */
+    public void addUnknown(Column column, SourceLocation cell, String text) {
+        unknownCells.put(column, new Scalar(cell, text));
+    }
+
+    Optional<Scalar> findUnknown(Column column) {
+        return Optional.ofNullable(unknownCells.get(column));
+    }
+
+    /** Returns the address and the name of the row's host, as far as it has them. */
+    Stream<String> listHostKeys() {
+        return Stream.of(getText(Column.ADDRESS), getText(Column.HOST)).filter(key -> !key.isEmpty());
+    }
+
     boolean isGuessed(Column column) {
         return guessedColumns.contains(column);
     }
@@ -84,6 +105,7 @@ public final class FactRow {
         FactRow row = new FactRow(location, fromTable);
         row.facts.putAll(facts);
         row.labels.putAll(labels);
+        row.unknownCells.putAll(unknownCells);
         row.guessedColumns.addAll(guessedColumns);
         row.isController = isController;
         row.facts.remove(Column.NODES);

@@ -99,7 +99,7 @@ public final class LabelColumns {
     }
 
     /** Replaces the full-width digits and brackets of East Asian keyboards. */
-    private static String toNarrow(String text) {
+    public static String toNarrow(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKC);
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.inventory.importer.merge;
 
 import io.convoy.inventory.importer.syntax.SourceItem.Scalar;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,12 @@ public record SourceMapping(
      */
     public Optional<String> findColumnTarget(String header) {
         return Optional.ofNullable(columns.get(header.strip().toLowerCase(Locale.ROOT)));
+    }
+
+    public SourceMapping withColumn(String header, String target) {
+        Map<String, String> extended = new HashMap<>(columns);
+        extended.put(header.strip().toLowerCase(Locale.ROOT), target);
+        return new SourceMapping(extended, clusters, versions, values);
     }
 
     public Optional<Scalar> findDefault(Column column) {

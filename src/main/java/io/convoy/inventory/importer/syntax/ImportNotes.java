@@ -21,6 +21,7 @@ public final class ImportNotes {
 
     private final Set<String> formats = new LinkedHashSet<>();
     private final Set<String> summaries = new LinkedHashSet<>();
+    private final Set<String> labelSummaries = new LinkedHashSet<>();
     private final Map<String, SourceLocation> guesses = new LinkedHashMap<>();
     private final Set<String> ignoredItems = new LinkedHashSet<>();
     private final Map<String, SourceLocation> questions = new LinkedHashMap<>();
@@ -47,6 +48,11 @@ public final class ImportNotes {
 
     public void addSummary(SourceLocation location, String text) {
         summaries.add(prefixWithFile(location, text));
+    }
+
+    /** Notes a column that became only a label. These notes follow the summaries of the files. */
+    public void addLabelSummary(SourceLocation location, String text) {
+        labelSummaries.add(prefixWithFile(location, text));
     }
 
     /** Notes a value that was inferred rather than stated in the file. */
@@ -80,7 +86,7 @@ public final class ImportNotes {
     public SourceReport toReport() {
         return new SourceReport(
                 List.copyOf(formats),
-                List.copyOf(summaries),
+                Stream.concat(summaries.stream(), labelSummaries.stream()).toList(),
                 prefixWithLocations(guesses),
                 Stream.concat(
                                 ignoredItems.stream(),

@@ -1,6 +1,7 @@
 package io.convoy.inventory.importer.table;
 
 import io.convoy.inventory.importer.merge.Column;
+import io.convoy.inventory.importer.merge.LabelColumns;
 import io.convoy.inventory.importer.syntax.ImportNotes;
 import io.convoy.inventory.importer.syntax.SourceLocation;
 import io.convoy.inventory.model.Quoted;
@@ -32,6 +33,10 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
     /** Matches an IP address, or digits with a space between them that does not group thousands. */
     private static final Pattern SEPARATE_NUMBERS = Pattern.compile("\\d\\h+\\d(?!\\d\\d)|(\\d\\.\\d*){3}");
 
+    private static final Pattern ESTIMATE =
+            Pattern.compile("(?i)^([~≈]|about|around|approx\\.?|ca\\.?)\\h*(?=\\d)|(?<=[\\db])\\h?\\?$");
+
+    private static final Pattern EXPONENT = Pattern.compile("\\d([.,]\\d{1,15})?[eE][+-]?[01]?\\d");
     private static final String PREFIXES = "KMGTP";
 
     /**
@@ -41,7 +46,7 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
     static AmountParser of(Table table, TableHeader header, ImportNotes notes) {
         boolean usesDecimalComma = anySizeCellMatches(DECIMALS_AFTER_COMMA, table, header)
                 || (table.decimalComma() && !anySizeCellMatches(DECIMALS_AFTER_POINT, table, header));
-        Matcher unitMatcher = UNIT_IN_HEADER.matcher(sizeHeader(header));
+        Matcher unitMatcher = UNIT_IN_HEADER.matcher(LabelColumns.toNarrow(sizeHeader(header)));
         return new AmountParser(usesDecimalComma, unitMatcher.matches() ? unitMatcher.group(1) : "", notes);
     }
 
@@ -69,11 +74,28 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
     /** Returns the cell's value in the inventory's notation. Text that is not an amount is returned unchanged. */
     String normalizeCell(Column column, SourceLocation cell, String text) {
         return switch (column) {
-            case DATA_SIZE, LOAD -> normalizeSize(cell, text);
-            case NODES -> normalizeNodeCount(text);
+            case DATA_SIZE, LOAD -> normalizeSize(cell, expandExponent(stripEstimate(column, cell, text)));
+            case NODES -> normalizeNodeCount(expandExponent(stripEstimate(column, cell, text)));
             case VERSION -> text.matches("\\d,\\d{1,2}") ? text.replace(',', '.') : text;
             default -> text;
         };
+    }
+
+    private String expandExponent(String text) {
+        return EXPONENT.matcher(text).matches()
+                ? new BigDecimal(text.replace(',', '.'))
+                        .stripTrailingZeros()
+                        .toPlainString()
+                        .replace('.', decimalComma ? ',' : '.')
+                : text;
+    }
+
+    private String stripEstimate(Column column, SourceLocation cell, String text) {
+        String amount = ESTIMATE.matcher(text).replaceAll("");
+        if (!amount.equals(text)) {
+            notes.addGuess(cell, column.header() + " " + Quoted.of(text) + " was read as " + Quoted.of(amount));
+        }
+        return amount;
     }
 
     private String normalizeNodeCount(String text) {

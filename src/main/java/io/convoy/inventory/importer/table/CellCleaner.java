@@ -1,6 +1,7 @@
 package io.convoy.inventory.importer.table;
 
 import io.convoy.inventory.importer.merge.Column;
+import io.convoy.inventory.importer.merge.LabelColumns;
 import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.SourceLocation;
 import io.convoy.inventory.model.Quoted;
@@ -26,6 +27,9 @@ record CellCleaner(ProblemCollector problems) {
     private static final Set<String> EMPTY_PLACEHOLDERS = Set.of(
             "-", "--", "---", "–", "—", "?", "n/a", "n.a.", "null", "(null)", "<null>", "\\n", "nan", "none", "nil",
             "tbd", "tba", "(blank)", "(empty)", "#n/a");
+
+    /** Further remarks for an unknown value. In a column that takes any word, such as the tier, they are values. */
+    private static final Pattern REMARK = Pattern.compile("(?i)tbc|todo|unknown|not known|na|\\?+|to be \\w+");
 
     private static final Pattern SEVERAL_HOSTS = Pattern.compile("[,;\\n]|[\\[{]\\d{1,9}[-:.]");
 
@@ -96,7 +100,12 @@ record CellCleaner(ProblemCollector problems) {
      * reported as a problem, and so are several hosts in the cell for one.
      */
     String readValue(Column column, SourceLocation location, String text) {
-        String value = readValue(location, text);
+        boolean isFreeText = column == Column.CLUSTER || column == Column.TEAM || column == Column.CONTACT;
+        String value = readValue(location, isFreeText ? text : LabelColumns.toNarrow(text));
+        if (!value.isEmpty() && isRemark(column, value)) {
+            problems.notes().addIgnored(location, column.header() + " " + Quoted.of(value) + ": it counts as unknown");
+            return "";
+        }
         if (column == Column.VERSION
                 && value.length() <= MAX_LENGTH
                 && DATE.matcher(value).matches()) {
@@ -111,5 +120,15 @@ record CellCleaner(ProblemCollector problems) {
             problems.add(location, Quoted.of(value) + " stands for several hosts: give each its own row");
         }
         return value;
+    }
+
+    private static boolean isRemark(Column column, String value) {
+        return switch (column) {
+            case DATA_SIZE, LOAD -> value.chars().noneMatch(Character::isDigit);
+            case ENVIRONMENT, CONTACT_POINTS, METADATA, ZOOKEEPER, CHROOT ->
+                REMARK.matcher(value).matches();
+            case TEAM, CONTACT -> false;
+            default -> value.matches("\\?+");
+        };
     }
 }

@@ -2,13 +2,16 @@ package io.convoy.inventory.importer.table;
 
 import io.convoy.inventory.importer.merge.Column;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Guesses which inventory property, such as the region or version, an unrecognised column of an imported table holds,
@@ -52,6 +55,13 @@ final class ColumnGuesser {
 
     private static final Pattern CONTACT_POINTS_HEADER =
             Pattern.compile("(?i)(?<![a-z])(seeds?|bootstrap|endpoints?|contact[ _-]?points?)(?![a-z])");
+
+    private static final Pattern NAME_HEADER = Pattern.compile("(?i)^name$|cluster(?! ?[a-z])|cluster name");
+
+    /** Matches headers that mention a column but describe something else, such as "Disk per node" and "Java version". */
+    private static final Pattern OTHER_SUBJECT =
+            Pattern.compile("(?i)(?<![a-z])(per|target|new|planned|time|java|jdk|os|ram|memory|heap|backup)(?![a-z])");
+
     private static final int MAX_LENGTH = 128;
 
     private ColumnGuesser() {}
@@ -76,32 +86,62 @@ final class ColumnGuesser {
         return patterns;
     }
 
-    static Optional<Column> guessColumn(String header, List<String> cells, Set<Column> assignedColumns) {
-        // A column "Seed" with yes and no marks hosts instead of naming them.
-        if (CONTACT_POINTS_HEADER.matcher(header).find()
-                && !assignedColumns.contains(Column.CONTACT_POINTS)
-                && cells.stream().anyMatch(cell -> cell.contains(".") || cell.contains(":") || cell.indexOf('-') > 0)) {
-            return Optional.of(Column.CONTACT_POINTS);
-        }
-        return Column.findByHeader(SIZE_HEADER.matcher(header).matches() ? Column.DATA_SIZE.header() : header)
-                .filter(column -> !assignedColumns.contains(column))
-                .or(() -> listUnassigned(assignedColumns).stream()
-                        .filter(column -> column.resemblesHeader(header))
+    /** Returns the column for each header that suggests one. Each kind of evidence is tried on all headers before the next weaker one. */
+    static Map<String, Column> guessColumns(Map<String, List<String>> cellsByHeader, Set<Column> statedColumns) {
+        List<BiFunction<String, List<String>, Stream<Column>>> evidence = List.of(
+                ColumnGuesser::matchHeader,
+                (header, cells) -> VALUE_PATTERNS.entrySet().stream()
+                        .filter(pattern -> allMatch(cells, pattern.getValue()))
+                        .map(Map.Entry::getKey),
+                (header, cells) -> Stream.of(Column.CLUSTER)
+                        .filter(column -> NAME_HEADER.matcher(header).find()),
+                (header, cells) -> Stream.of(Column.values()).filter(column -> mentionsColumn(header, column)));
+        Set<Column> assigned = new HashSet<>(statedColumns);
+        Map<String, Column> guesses = new HashMap<>();
+        evidence.forEach(candidates -> cellsByHeader.forEach((header, cells) -> {
+            if (!guesses.containsKey(header) && !OTHER_SUBJECT.matcher(header).find()) {
+                candidates
+                        .apply(header, cells)
+                        .filter(column -> !assigned.contains(column) && canHold(column, header, cells, assigned))
                         .findFirst()
-                        .or(() -> VALUE_PATTERNS.entrySet().stream()
-                                .filter(pattern -> !assignedColumns.contains(pattern.getKey())
-                                        && allMatch(cells, pattern.getValue()))
-                                .map(Map.Entry::getKey)
-                                .findFirst())
-                        .or(() -> listUnassigned(assignedColumns).stream()
-                                .filter(column -> mentionsColumn(header, column))
-                                .findFirst()));
+                        .ifPresent(column -> {
+                            assigned.add(column);
+                            guesses.put(header, column);
+                        });
+            }
+        }));
+        return guesses;
     }
 
-    private static List<Column> listUnassigned(Set<Column> assignedColumns) {
-        return Arrays.stream(Column.values())
-                .filter(column -> !assignedColumns.contains(column))
-                .toList();
+    private static Stream<Column> matchHeader(String header, List<String> cells) {
+        if (CONTACT_POINTS_HEADER.matcher(header).find()) {
+            return Stream.of(Column.CONTACT_POINTS);
+        }
+        return SIZE_HEADER.matcher(header).matches()
+                ? Stream.of(Column.DATA_SIZE)
+                : Stream.of(Column.values()).filter(column -> column.resemblesHeader(header));
+    }
+
+    /** Rules out columns such as "Disk type" with {@code gp3}, or "Seed" with yes and no. */
+    private static boolean canHold(Column column, String header, List<String> cells, Set<Column> assigned) {
+        return switch (column) {
+            case DATA_SIZE, LOAD ->
+                (column.resemblesHeader(header) && !column.hasSynonym(header))
+                        || anyMatch(cells, "~?[\\d.,' ]+([kmgtp]?i?[bo])?");
+            case NODES -> anyMatch(cells, ".*\\d.*");
+            case CONTACT_POINTS -> anyMatch(cells, ".+[.:-].+");
+            case ZOOKEEPER -> anyMatch(cells, ".+:\\d+.*");
+            case METADATA -> anyMatch(cells, "kraft|zookeeper");
+            case RACK -> !anyMatch(cells, "yes|no|true|false");
+            case HOST, ADDRESS -> !assigned.contains(Column.NODES);
+            default -> true;
+        };
+    }
+
+    private static boolean anyMatch(List<String> cells, String regex) {
+        return cells.stream()
+                .map(cell -> cell.substring(0, Math.min(cell.length(), MAX_LENGTH)))
+                .anyMatch(Pattern.compile("(?is)" + regex).asMatchPredicate());
     }
 
     private static boolean allMatch(List<String> cells, Pattern pattern) {

@@ -2,16 +2,18 @@ package io.convoy.inventory.importer.table;
 
 import io.convoy.inventory.importer.merge.Column;
 import io.convoy.inventory.importer.merge.LabelColumns;
+import io.convoy.inventory.importer.merge.MappingAdvice;
 import io.convoy.inventory.importer.merge.SourceMapping;
+import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.TableColumn;
-import io.convoy.inventory.importer.syntax.YamlWriter;
-import java.util.ArrayList;
+import io.convoy.inventory.model.Quoted;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Proposes a mapping file for a table with unrecognised columns, as a starting point for the operator. */
 final class MappingProposal {
@@ -23,7 +25,7 @@ final class MappingProposal {
 
     /**
      * Returns a proposed mapping file, which assigns the table's unrecognised headers to inventory columns, as the
-     * remedy of the import's refusal. Returns an empty string if all headers are already recognised.
+     * remedy of the import's refusal. Returns an empty string if there is nothing to propose.
      */
     static String propose(TableLine header, List<TableRow> rows, SourceMapping mapping) {
         Map<String, String> columns = new LinkedHashMap<>();
@@ -35,7 +37,11 @@ final class MappingProposal {
                 columns.put(column.header(), column.target());
             }
         }
-        return columns.isEmpty() ? "" : formatProposal(columns, listMissingColumns(assignedColumns, mapping));
+        // A datacenter is named after its region.
+        Map<Column, String> values = Column.listMissing(assignedColumns, mapping).stream()
+                .filter(column -> column != Column.DATACENTER)
+                .collect(Collectors.toMap(column -> column, MappingAdvice::placeholderFor));
+        return columns.isEmpty() && values.isEmpty() ? "" : MappingAdvice.format(mapping, columns, Map.of(), values);
     }
 
     /**
@@ -50,67 +56,63 @@ final class MappingProposal {
         header.cells().forEach(name -> Column.findByHeader(
                         mapping.findColumnTarget(name).orElse(name))
                 .ifPresent(assignedColumns::add));
-        List<TableColumn> columns = new ArrayList<>();
+        Map<String, List<String>> cellsByHeader = new LinkedHashMap<>();
         for (int i = 0; i < header.cells().size(); i++) {
-            String name = header.cells().get(i);
-            if (!name.isEmpty()) {
-                List<String> cells = sampleCells(i, rows);
-                String target = mapping.findColumnTarget(name)
-                        .or(() -> Column.findByHeader(name).map(Column::header))
-                        .or(() -> TableHeader.hasCloserHeader(header, name, mapping)
-                                ? Optional.of(SourceMapping.LABEL)
-                                : LabelColumns.findColumnName(name))
-                        .orElseGet(() ->
-                                guess && TableHeader.stripLabelPrefix(name).equals(name)
-                                        ? guessColumnTarget(name, cells, assignedColumns)
-                                        : SourceMapping.LABEL);
-                columns.add(new TableColumn(
-                        name,
-                        target,
-                        cells.stream().distinct().limit(SHOWN_VALUES).toList()));
-            }
+            cellsByHeader.putIfAbsent(header.cells().get(i), sampleCells(i, rows));
         }
-        return columns;
+        cellsByHeader.remove("");
+        Map<String, List<String>> unrecognised = new LinkedHashMap<>(guess ? cellsByHeader : Map.of());
+        unrecognised
+                .keySet()
+                .removeIf(name -> findStatedTarget(header, name, mapping).isPresent()
+                        || !TableHeader.stripLabelPrefix(name).equals(name));
+        Map<String, Column> guesses = ColumnGuesser.guessColumns(unrecognised, assignedColumns);
+        return cellsByHeader.entrySet().stream()
+                .map(column -> new TableColumn(
+                        column.getKey(),
+                        findStatedTarget(header, column.getKey(), mapping)
+                                .or(() -> Optional.ofNullable(guesses.get(column.getKey()))
+                                        .map(Column::header))
+                                .orElse(SourceMapping.LABEL),
+                        column.getValue().stream()
+                                .distinct()
+                                .limit(SHOWN_VALUES)
+                                .toList()))
+                .toList();
+    }
+
+    private static Optional<String> findStatedTarget(TableLine header, String name, SourceMapping mapping) {
+        return mapping.findColumnTarget(name)
+                .or(() -> Column.findByHeader(name).map(Column::header))
+                .or(() -> TableHeader.hasCloserHeader(header, name, mapping)
+                        ? Optional.of(SourceMapping.LABEL)
+                        : LabelColumns.findColumnName(name));
     }
 
     private static List<String> sampleCells(int index, List<TableRow> rows) {
         return rows.stream()
                 .limit(SAMPLE_ROWS)
                 .map(row -> row.cells().get(index))
-                .filter(cell -> !cell.isEmpty())
+                .filter(cell -> !cell.isEmpty() && !CellCleaner.isPlaceholder(cell))
                 .toList();
     }
 
-    private static String guessColumnTarget(String name, List<String> cells, Set<Column> assignedColumns) {
-        return ColumnGuesser.guessColumn(name, cells, assignedColumns)
-                .map(column -> {
-                    assignedColumns.add(column);
-                    return column.header();
-                })
-                .orElse(SourceMapping.LABEL);
-    }
-
-    private static List<String> listMissingColumns(Set<Column> assignedColumns, SourceMapping mapping) {
-        boolean hasHostRows = assignedColumns.contains(Column.HOST) || assignedColumns.contains(Column.ADDRESS);
-        return Column.REQUIRED.stream()
-                .filter(column -> !assignedColumns.contains(column)
-                        && mapping.findDefault(column).isEmpty())
-                .filter(column -> column != Column.NODES || !hasHostRows)
-                .filter(column -> column != Column.DATACENTER || !assignedColumns.contains(Column.REGION))
-                .map(Column::header)
-                .toList();
-    }
-
-    private static String formatProposal(Map<String, String> columns, List<String> missing) {
-        Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("apiVersion", "convoy/v1");
-        tree.put("kind", "Mapping");
-        tree.put("columns", columns);
-        String values = missing.isEmpty()
-                ? ""
-                : "# values for every row that no column gives; to be completed: " + String.join(", ", missing)
-                        + "\nvalues: {}\n";
-        return "A mapping explains unrecognised columns. This one is a proposal: correct it, save it, and import"
-                + " with it (--mapping FILE)\n\n" + YamlWriter.write(tree) + values;
+    /** Returns the mapping with the guessed columns added, and notes each guess. */
+    static SourceMapping applyGuesses(
+            TableLine header, List<TableColumn> columns, SourceMapping mapping, ProblemCollector problems) {
+        SourceMapping extended = mapping;
+        for (TableColumn column : columns) {
+            if (Column.findByHeader(column.target()).isPresent()
+                    && Column.findByHeader(column.header()).isEmpty()
+                    && mapping.findColumnTarget(column.header()).isEmpty()) {
+                extended = extended.withColumn(column.header(), column.target());
+                problems.notes()
+                        .addGuess(
+                                problems.rootLocation(header.number(), 1),
+                                "column " + Quoted.of(column.header()) + " was read as " + column.target()
+                                        + "; if it is not, call it " + Quoted.of("label:" + column.header()));
+            }
+        }
+        return extended;
     }
 }

@@ -34,6 +34,7 @@ final class RowReader {
     private final FactCollector collector;
     private final ProblemCollector problems;
     private final ImportNotes notes;
+    private final PlainLabels plainLabels = new PlainLabels();
     private Optional<PreviousRow> previousRow = Optional.empty();
 
     /** What a row passes on to one that continues it, even if it is left out itself. */
@@ -57,6 +58,9 @@ final class RowReader {
         header.columns().forEach((column, index) -> {
             SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
             String value = cellCleaner.readValue(column, cell, row.cells().get(index));
+            if (value.isEmpty() && !row.cells().get(index).isEmpty()) {
+                facts.addUnknown(column, cell, row.cells().get(index));
+            }
             if (column == Column.KIND && ClusterKindDetector.isController(value)) {
                 facts.asController();
             }
@@ -97,6 +101,11 @@ final class RowReader {
                         () -> addRow(isController ? facts.asController() : facts, row, isController));
     }
 
+    /** Returns one line for each column that became only a label, with its values in the rows read so far. */
+    List<String> describeLabels() {
+        return plainLabels.describe();
+    }
+
     private static String describe(FactRow facts) {
         String host = facts.getText(facts.getText(Column.HOST).isEmpty() ? Column.ADDRESS : Column.HOST);
         return host.isEmpty() ? "this row of " + Quoted.of(facts.getText(Column.CLUSTER)) : "host " + Quoted.of(host);
@@ -134,6 +143,7 @@ final class RowReader {
             SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
             String name = TableHeader.stripLabelPrefix(label);
             String text = row.cells().get(index);
+            plainLabels.add(name, text);
             facts.withLabel(
                     name,
                     cell,
@@ -197,6 +207,12 @@ final class RowReader {
     private void fillDatacenterAndRack(FactRow facts, SourceLocation location) {
         if (!header.columns().containsKey(Column.DATACENTER)) {
             facts.with(Column.DATACENTER, facts.getText(Column.REGION));
+            if (collector.mapping().findDefault(Column.DATACENTER).isEmpty()) {
+                collector
+                        .mapping()
+                        .findDefault(Column.REGION)
+                        .ifPresent(region -> facts.with(Column.DATACENTER, region.text()));
+            }
             notes.addGuess(location, "no column 'datacenter': each is named after its region");
         }
         if (!header.columns().containsKey(Column.RACK)

@@ -82,17 +82,13 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
 
     /**
      * Reports required columns that are missing, and unrecognised headers that look like misspellings of known columns.
+     * With contact points, an assessment can supply the rest, so only the name is required.
      */
     void checkColumns(SourceMapping mapping, ProblemCollector problems) {
-        Column.REQUIRED.stream()
-                .filter(column -> !columns.containsKey(column))
-                .filter(column -> mapping.findDefault(column).isEmpty())
-                .filter(column -> column != Column.NODES || !hasHostRows())
-                .filter(column -> column != Column.DATACENTER || !columns.containsKey(Column.REGION))
+        Column.listMissing(columns.keySet(), mapping).stream()
+                .filter(column -> column == Column.CLUSTER || !columns.containsKey(Column.CONTACT_POINTS))
                 .forEach(column -> reportMissing(column, problems));
-        mapping.columns().keySet().stream()
-                .filter(mappedHeader -> line.cells().stream().noneMatch(mappedHeader::equalsIgnoreCase))
-                .forEach(mappedHeader -> reportMisspelledMapping(mappedHeader, mapping, problems));
+
         labels.keySet().forEach(label -> Column.findIntendedColumn(label, columns.keySet())
                 .ifPresent(column -> {
                     if (column != Column.ENVIRONMENT && column.hasSynonym(label)) {
@@ -101,6 +97,12 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
                         reportLikelyTypo(label, column, problems);
                     }
                 }));
+    }
+
+    void checkMapping(SourceMapping mapping, ProblemCollector problems) {
+        mapping.columns().keySet().stream()
+                .filter(mappedHeader -> line.cells().stream().noneMatch(mappedHeader::equalsIgnoreCase))
+                .forEach(mappedHeader -> reportMisspelledMapping(mappedHeader, mapping, problems));
     }
 
     private void noteLabel(String label, Column similar, ProblemCollector problems) {

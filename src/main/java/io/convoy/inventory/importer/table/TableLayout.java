@@ -4,6 +4,8 @@ import io.convoy.inventory.importer.syntax.ProblemCollector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The division of a table into titles, header and body. Hand-written tables often have titles above the header, and
@@ -17,6 +19,8 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
 
     private static final int SAMPLE_LINES = 40;
     private static final int MAX_COLUMNS = 1000;
+    private static final Pattern SIZE_UNIT = Pattern.compile("(?i)[(\\[]?(?:in )?([KMGTP]i?B)[)\\]]?");
+    private static final Pattern OTHER_UNIT = Pattern.compile("(?i)[(\\[]?(-|%|count|number|text|date|)[)\\]]?");
 
     /**
      * The minimum number of recognised column names in a line that is taken as the table's header. One is not enough,
@@ -58,6 +62,33 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
             return true;
         }
         return false;
+    }
+
+    /** Drops a row of units below the header. The unit of a size is added to each bare number in its column. */
+    TableLayout applyUnitsRow(ProblemCollector problems) {
+        if (body.isEmpty()
+                || body.get(0).isBlank()
+                || !body.get(0).cells().stream()
+                        .allMatch(SIZE_UNIT.asMatchPredicate().or(OTHER_UNIT.asMatchPredicate()))) {
+            return this;
+        }
+        TableLine units = body.get(0);
+        problems.notes().addIgnored(problems.rootLocation(units.number(), 1), "this row gives the columns' units");
+        return new TableLayout(
+                header,
+                titles,
+                body.stream().skip(1).map(line -> appendUnits(line, units)).toList());
+    }
+
+    private static TableLine appendUnits(TableLine line, TableLine units) {
+        List<String> cells = new ArrayList<>(line.cells());
+        for (int i = 0; i < Math.min(cells.size(), units.cells().size()); i++) {
+            Matcher unit = SIZE_UNIT.matcher(units.cells().get(i));
+            if (unit.matches() && cells.get(i).matches("[~\\d.,' ]+")) {
+                cells.set(i, cells.get(i) + " " + unit.group(1));
+            }
+        }
+        return new TableLine(line.number(), cells);
     }
 
     private static int findHeaderIndex(List<TableLine> lines, Predicate<String> isKnownColumn) {

@@ -6,7 +6,7 @@ import io.convoy.inventory.importer.merge.FactCollector;
 import io.convoy.inventory.importer.merge.SourceMapping;
 import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.SourceLocation;
-import io.convoy.inventory.model.Quoted;
+import io.convoy.inventory.importer.syntax.TableColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -67,18 +67,12 @@ public final class TableReader {
     }
 
     private void readTable(Table table) {
-        TableLayout layout = TableLayout.detect(table.lines(), this::isKnownColumn, problems);
-        TableHeader header = TableHeader.read(layout.header(), mapping, problems);
+        TableLayout layout =
+                TableLayout.detect(table.lines(), this::isKnownColumn, problems).applyUnitsRow(problems);
         List<TableRow> rows = extractDataRows(layout, table);
         checkEmptyHeaders(layout.header(), rows);
-        header.checkColumns(mapping, problems);
-        checkEnvironment(header, rows);
-        MappingProposal.listColumns(layout.header(), rows, mapping, problems.count() > 0)
-                .forEach(problems.notes()::addColumn);
-        if (problems.count() > 0) {
-            problems.setAdvice(MappingProposal.propose(layout.header(), rows, mapping));
-            throw problems.toRefusal();
-        }
+        TableHeader header = readHeader(layout.header(), rows);
+        problems.throwIfAny();
         if (rows.isEmpty()) {
             throw problems.addAndReject(
                     problems.rootLocation(layout.header().number(), 1),
@@ -86,6 +80,30 @@ public final class TableReader {
         }
         RowReader reader = new RowReader(header, AmountParser.of(table, header, problems.notes()), problems, collector);
         rows.forEach(reader::readRow);
+        reader.describeLabels().forEach(line -> problems.notes().addLabelSummary(problems.rootLocation(1, 1), line));
+    }
+
+    /** Guesses columns only if the header does not suffice as it is written, so that a complete table keeps its labels. */
+    private TableHeader readHeader(TableLine line, List<TableRow> rows) {
+        ProblemCollector trial = new ProblemCollector();
+        TableHeader asWritten = readAndCheckHeader(line, rows, mapping, trial);
+        asWritten.checkMapping(mapping, problems);
+        boolean guess = trial.count() > 0
+                || !Column.listMissing(asWritten.columns().keySet(), mapping).isEmpty();
+        List<TableColumn> columns = MappingProposal.listColumns(line, rows, mapping, guess);
+        columns.forEach(problems.notes()::addColumn);
+        if (guess) {
+            problems.setAdvice(MappingProposal.propose(line, rows, mapping));
+        }
+        return readAndCheckHeader(line, rows, MappingProposal.applyGuesses(line, columns, mapping, problems), problems);
+    }
+
+    private static TableHeader readAndCheckHeader(
+            TableLine line, List<TableRow> rows, SourceMapping mapping, ProblemCollector problems) {
+        TableHeader header = TableHeader.read(line, mapping, problems);
+        header.checkColumns(mapping, problems);
+        checkEnvironment(header, rows, problems);
+        return header;
     }
 
     private List<TableRow> extractDataRows(TableLayout layout, Table sheet) {
@@ -101,10 +119,10 @@ public final class TableReader {
             if (layout.skipIfWithoutData(line, problems)) {
                 continue;
             }
-            if (!line.soleCellText().isEmpty()) {
+            if (isNote(line.soleCellText())) {
                 String heading = findEnvironment(line.soleCellText());
                 environment = heading.isEmpty() ? environment : heading;
-                skipSingleCellRow(line.soleCellText(), heading, location);
+                problems.notes().addIgnored(location, "this row is a note");
             } else if (line.cells().size() != columnCount) {
                 problems.add(
                         location,
@@ -123,19 +141,10 @@ public final class TableReader {
                 .orElse("");
     }
 
-    /**
-     * Skips a row with only one filled cell if that cell looks like a note, an environment heading or a total. Any
-     * other single word is reported as an error, because it may be a cluster whose other cells are missing.
-     */
-    private void skipSingleCellRow(String cellText, String environment, SourceLocation location) {
-        if (cellText.contains(" ") || !environment.isEmpty() || TotalRowDetector.isTotalLabel(cellText)) {
-            problems.notes().addIgnored(location, "this row is a note");
-        } else {
-            problems.add(
-                    location,
-                    "Only one cell of this row is filled, with " + Quoted.of(cellText)
-                            + ": complete the row, or remove it");
-        }
+    /** Returns whether a row's only cell is a phrase, an environment heading or a total. Any other word may be a cluster whose other cells are missing. */
+    private static boolean isNote(String cell) {
+        return !cell.isEmpty()
+                && (cell.contains(" ") || !findEnvironment(cell).isEmpty() || TotalRowDetector.isTotalLabel(cell));
     }
 
     /**
@@ -167,7 +176,7 @@ public final class TableReader {
      * If it were imported as a mere label, the clusters would have no environment, and staging clusters would default
      * to production.
      */
-    private void checkEnvironment(TableHeader header, List<TableRow> rows) {
+    private static void checkEnvironment(TableHeader header, List<TableRow> rows, ProblemCollector problems) {
         if (header.columns().containsKey(Column.ENVIRONMENT)) {
             return;
         }

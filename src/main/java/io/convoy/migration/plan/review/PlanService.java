@@ -7,6 +7,8 @@ import io.convoy.common.base.Plurals;
 import io.convoy.common.base.Problem;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.SimulatedClusters;
+import io.convoy.inventory.model.UndiscoveredFact;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.StoredCluster;
 import io.convoy.inventory.store.TargetHistory;
@@ -82,6 +84,11 @@ public class PlanService {
     /** Inspects the cluster and plans its migration, without storing the plan. */
     @Transactional(TxType.NOT_SUPPORTED)
     public ChangePlan draftPlan(StoredCluster stored) {
+        List<UndiscoveredFact> open = UndiscoveredFact.listOpen(stored.cluster());
+        if (!open.isEmpty() && !SimulatedClusters.hasRehearsalTarget(stored.cluster())) {
+            throw Refusal.conflict("The inventory lacks the " + UndiscoveredFact.describe(open) + " of '"
+                    + stored.cluster().name() + "'. Run convoy assess, then convoy assess --adopt");
+        }
         ChangePlan plan = planners.requirePlannerFor(stored.cluster()).createPlan(stored.fleet(), stored.cluster());
         List<Finding> extraFindings = checks.stream()
                 .flatMap(check -> check.checkPlan(stored.cluster(), plan).stream())

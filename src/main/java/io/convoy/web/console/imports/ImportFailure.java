@@ -39,7 +39,12 @@ record ImportFailure(String summary, List<Row> rows, int more) {
                         .lines()
                         .toList()
                 : List.of();
+        // The only remedy of an import is a mapping file. For a table, this page has a form instead.
+        String summary = isTable && !refusal.detail().equals(refusal.summary())
+                ? refusal.summary() + ". Check how the columns are read"
+                : refusal.detail();
         return of(
+                summary,
                 refusal,
                 problem -> InventoryReader.MAPPING_FILE.equals(problem.file())
                         ? new Row(0, problem.message(), "")
@@ -51,16 +56,12 @@ record ImportFailure(String summary, List<Row> rows, int more) {
      * they refer to a generated inventory file that the user never sees.
      */
     static ImportFailure inTargets(Refusal refusal) {
-        return of(refusal, problem -> new Row(0, problem.message(), ""));
+        return of(refusal.summary(), refusal, problem -> new Row(0, problem.message(), ""));
     }
 
-    private static ImportFailure of(Refusal refusal, Function<Problem, Row> toRow) {
+    private static ImportFailure of(String summary, Refusal refusal, Function<Problem, Row> toRow) {
         List<Row> rows = refusal.problems().stream().map(toRow).distinct().toList();
-        // The only remedy of an import is a mapping file. On this page the user maps the columns in the form instead,
-        // so
-        // that advice is replaced.
-        String summary = refusal.summary()
-                + (refusal.detail().equals(refusal.summary()) ? "" : ". Check how the columns are read");
+
         return new ImportFailure(summary, rows.stream().limit(MAX_ROWS).toList(), Math.max(0, rows.size() - MAX_ROWS));
     }
 

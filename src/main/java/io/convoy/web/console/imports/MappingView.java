@@ -39,7 +39,8 @@ record MappingView(List<TableColumn> columns, ImportForm form) {
                         "value-" + column.header(),
                         labelOf(column.header()),
                         form.field("value-" + column.header()),
-                        Column.REQUIRED.contains(column)))
+                        column == Column.CLUSTER
+                                || (Column.REQUIRED.contains(column) && !hasColumn(Column.CONTACT_POINTS))))
                 .toList();
     }
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.ByteSize;
 import io.convoy.inventory.importer.syntax.ImportFormat;
+import io.convoy.inventory.importer.syntax.SourceReport;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Ownership;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -98,15 +100,19 @@ class CsvMistakesTest {
 
     @Test
     void aMissingCellIsNamedByItsColumn() {
-        expect(",a,3,n2-standard-8", ",a,,n2-standard-8", "4:1 /2 Column 'nodes' is empty");
-        expect("clicks,kafka", "clicks,", "4:1 /2 Column 'kind' is empty");
-        expect("clicks,kafka", ",kafka", "4:1 /2 Column 'cluster' is empty");
-        expect("gcp,us-east1", "gcp,", "4:1 /2 Column 'region' is empty");
+        expectSkipped(",a,3,n2-standard-8", ",a,,n2-standard-8", "nodes is missing");
+        expectSkipped("clicks,kafka", "clicks,", "kind is missing");
+        expectSkipped("clicks,kafka", ",kafka", "cluster is missing");
+        expectSkipped("gcp,us-east1", "gcp,", "region is missing");
+        expectSkipped("us-east1,a,3", "us-east1,a,three", "nodes is 'three'");
     }
 
     @Test
     void aWrongCellIsNamedByLineAndColumn() {
-        expect("us-east1,a,3", "us-east1,a,three", "4:9 /2/nodes 'three' is not a whole number");
+        expect(
+                "us-east1,a,3",
+                "us-east1,a,0",
+                "4:9 /2/nodes 0 is not a valid number of nodes: write a number from 1 to 10000, or leave the entry out");
     }
 
     @Test
@@ -118,8 +124,9 @@ class CsvMistakesTest {
     }
 
     @Test
-    void aMissingColumnIsNamedWithASuggestion() {
-        expect("kind,version", "kind,verison", "1:1  The header has no column 'version': is it 'verison'?");
+    void aMisspeltRequiredColumnIsGuessed() {
+        assertThat(readReport("kind,version", "kind,verison").guessed())
+                .anyMatch(note -> note.contains("'verison' was read as version"));
     }
 
     @Test
@@ -129,11 +136,10 @@ class CsvMistakesTest {
                 c1,cassandra,4.1.10,fra1,aws,eu-central-1,a,3,2,staging,gold,bob,x
                 """;
 
-        assertThat(TestFiles.listProblems(table, ImportFormat.CSV))
-                .hasSize(3)
-                .noneMatch(problem -> problem.contains("Owner"))
-                .allMatch(problem -> problem.contains("did you mean"))
-                .anyMatch(problem -> problem.startsWith("1:11  Unknown column 'Teir': did you mean 'tier'?"));
+        Cluster guessed =
+                TestFiles.parseFleet(table, ImportFormat.CSV).clusters().get(0);
+        assertThat(guessed.tier()).isEqualTo("gold");
+        assertThat(guessed.labels()).containsOnlyKeys("stage");
         String meant = table.replace("Data-", "label:Data-")
                 .replace("Env", "environment")
                 .replace("Teir", "tier")
@@ -218,5 +224,19 @@ class CsvMistakesTest {
         assertThat(RIGHT).contains(right);
         assertThat(TestFiles.listProblems(RIGHT.replace(right, wrong), ImportFormat.CSV))
                 .containsExactly(problems);
+    }
+
+    private static void expectSkipped(String right, String wrong, String reason) {
+        assertThat(readReport(right, wrong).ignored())
+                .singleElement()
+                .asString()
+                .startsWith("line 4:")
+                .contains(reason);
+    }
+
+    private static SourceReport readReport(String right, String wrong) {
+        return new InventoryReader(ByteSize.parse("1MiB"))
+                .readWithReport(RIGHT.replace(right, wrong).getBytes(StandardCharsets.UTF_8), ImportFormat.CSV, "eu")
+                .report();
     }
 }

@@ -174,8 +174,8 @@ class TableFormatsTest {
         Refusal refusal = catchThrowableOfType(Refusal.class, () -> read(table, Optional.empty()));
 
         String proposed = refusal.detail().substring(refusal.detail().indexOf("apiVersion"));
-        assertThat(proposed).contains("to be completed: provider\n");
-        ReadResult reading = read(table, Optional.of(proposed.replace("values: {}", "values: {provider: aws}")));
+
+        ReadResult reading = read(table, Optional.of(proposed.replace("<provider>", "aws")));
         assertThat(reading.fleet().clusters())
                 .extracting(SampleSourcesTest::sketch)
                 .containsExactly("orders-production cassandra 4.1.10 aws/eu-central-1 3");

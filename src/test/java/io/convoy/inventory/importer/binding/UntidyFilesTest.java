@@ -1,12 +1,11 @@
 package io.convoy.inventory.importer.binding;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.common.base.ByteSize;
-import io.convoy.common.base.Refusal;
 import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Fleet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,11 +97,16 @@ class UntidyFilesTest {
 
     @Test
     void aColumnOfSeedsIsProposedAsContactPoints() {
-        assertThatThrownBy(() -> read(
-                        HEADER.replace("cluster", "Service") + ",Seed Host\ndb,cassandra,4.1.10,aws,r,3,127.0.0.1",
-                        ImportFormat.CSV))
-                .isInstanceOfSatisfying(Refusal.class, refusal -> assertThat(refusal.getMessage())
-                        .contains("contact_points"));
+        assertThat(TestFiles.parseFleet(
+                                HEADER.replace("cluster", "Service")
+                                        + ",Seed Host\ndb,cassandra,4.1.10,aws,r,3,127.0.0.1",
+                                ImportFormat.CSV)
+                        .clusters()
+                        .get(0)
+                        .access()
+                        .orElseThrow()
+                        .contactPoints())
+                .containsExactly(Endpoint.parse("127.0.0.1:9042"));
     }
 
     @Test
