@@ -449,6 +449,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Tests check the API's answers against its OpenAPI document. -->
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>1.5.9</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Tests use only its script, which checks the accessibility of pages. -->
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>playwright</artifactId>

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Lets the default build pass on a machine that has only a JDK and Maven. */
@@ -21,7 +22,7 @@ public final class InstalledPrograms {
     /** Skips the test unless all programs are on the {@code PATH}. With {@code -Dconvoy.tests.require-programs}, as in CI, it fails instead. */
     public static void require(String... programs) {
         List<String> missing =
-                Stream.of(programs).filter(program -> !isInstalled(program)).toList();
+                Stream.of(programs).filter(program -> find(program).isEmpty()).toList();
         if (Boolean.getBoolean("convoy.tests.require-programs")) {
             assertThat(missing).as("programs that are not on the PATH").isEmpty();
         }
@@ -33,8 +34,10 @@ public final class InstalledPrograms {
         }
     }
 
-    private static boolean isInstalled(String program) {
+    public static Optional<Path> find(String program) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+                .map(directory -> Path.of(directory, program))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 }

@@ -88,8 +88,11 @@ final class SchemaFacts {
 
     private void addContent(String path, JsonNode part, Direction direction) {
         part.path("content")
-                .forEachEntry(
-                        (type, content) -> addSchema(path + " > " + type, content.path("schema"), direction, Set.of()));
+                .forEachEntry((type, content) -> addSchema(
+                        path + " > " + type.replaceFirst(";qs=.*", "").replace("*/*", "application/octet-stream"),
+                        content.path("schema"),
+                        direction,
+                        Set.of()));
     }
 
     private void addSchema(String path, JsonNode schema, Direction direction, Set<String> enclosing) {

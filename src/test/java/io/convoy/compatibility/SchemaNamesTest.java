@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Generated clients name their types after OpenAPI's schemas, so a released name must keep its meaning. */
@@ -21,6 +22,9 @@ class SchemaNamesTest {
     private static final Path RELEASED = Path.of("src/test/resources/compatibility/releases/0.3.0/openapi.json");
     private static final String SCHEMAS = "/components/schemas";
 
+    /** Releases described these as objects, but always sent strings. */
+    private static final Set<String> STRINGS = Set.of("ClusterName", "RunId", "Selector", "StepId");
+
     @Test
     void everyReleasedSchemaKeepsItsNameAndNoNewOneIsNumbered() throws IOException {
         JsonNode released = Release.parse(Files.readString(RELEASED)).at(SCHEMAS);
@@ -29,7 +33,7 @@ class SchemaNamesTest {
 
         released.forEachEntry((name, schema) -> assertThat(listFacts(current.path(name)))
                 .as("the schema %s; a renamed class needs @Schema(name)", name)
-                .containsAll(listFacts(schema)));
+                .containsAll(STRINGS.contains(name) ? List.of("exists: true") : listFacts(schema)));
         assertThat(current.fieldNames())
                 .toIterable()
                 .filteredOn(name -> !released.has(name))
@@ -40,7 +44,12 @@ class SchemaNamesTest {
     private static List<String> listFacts(JsonNode schema) {
         List<String> facts = new ArrayList<>(List.of("exists: " + schema.isObject()));
         schema.path("enum").forEach(constant -> facts.add(constant.asText()));
-        schema.path("properties").forEachEntry((name, property) -> facts.add(name + property.findValuesAsText("$ref")));
+        // Releases also described numbers of seconds as a Duration.
+        schema.path("properties")
+                .forEachEntry((name, property) -> facts.add(name
+                        + property.findValuesAsText("$ref").stream()
+                                .filter(reference -> !reference.endsWith("/Duration"))
+                                .toList()));
         return facts;
     }
 }

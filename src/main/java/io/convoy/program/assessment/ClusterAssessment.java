@@ -6,6 +6,7 @@ import io.convoy.migration.plan.model.Finding;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * What an assessment has found for one cluster.
@@ -18,6 +19,7 @@ public record ClusterAssessment(
         String cluster, String owner, Verdict verdict, List<Finding> findings, List<String> differences) {
 
     /** A cluster is skipped if it is moving, has moved or has been removed. */
+    @Schema(name = "AssessmentVerdict")
     public enum Verdict {
         READY,
         BLOCKED,

@@ -26,6 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +60,13 @@ class ApplicationsResource {
     @Operation(
             summary = "The applications that the caller may see",
             description = "`Accept: application/yaml` returns them as they were written. The `ETag` is their version.")
+    @APIResponse(
+            responseCode = "200",
+            description = "An applications file",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(type = SchemaType.OBJECT)),
+                @Content(mediaType = "application/yaml", schema = @Schema(implementation = String.class))
+            })
     public Response getApplications() {
         return respond(list -> Json.write(ApplicationsWriter.toDocument(list.applications())));
     }

@@ -2,6 +2,7 @@ package io.convoy.web.api.audit;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.identity.roles.Permission;
+import io.convoy.migration.evidence.Evidence;
 import io.convoy.migration.evidence.EvidenceDocument;
 import io.convoy.migration.evidence.EvidencePage;
 import io.convoy.migration.evidence.EvidenceReports;
@@ -17,6 +18,9 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /**
@@ -44,6 +48,11 @@ class EvidenceResource {
                     + " when. The report is JSON, or `text/html` for printing",
             description = "The ETag is the SHA-256 digest of the JSON report. After the run has ended, the report no"
                     + " longer changes, and the audit log records its digest in an `evidence.recorded` entry.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The report",
+            content =
+                    @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = Evidence.class)))
     public Response getJson(@PathParam("name") ClusterName name) {
         EvidenceDocument document = reports.createReport(name, caller.actor());
         return Response.ok(document.json())

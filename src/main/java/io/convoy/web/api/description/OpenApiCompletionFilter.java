@@ -16,14 +16,15 @@ import org.eclipse.microprofile.openapi.OASFilter;
 import org.eclipse.microprofile.openapi.models.Components;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.Operation;
+import org.eclipse.microprofile.openapi.models.media.Content;
 import org.eclipse.microprofile.openapi.models.media.Schema;
-import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
 import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
+import org.jboss.jandex.IndexView;
 
 /**
  * Adds the common error responses and the bearer token scheme to the OpenAPI document, and an example to each request
- * body.
+ * body. It also corrects the schemas and media types that the scanner gets wrong.
  */
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public class OpenApiCompletionFilter implements OASFilter {
@@ -34,14 +35,27 @@ public class OpenApiCompletionFilter implements OASFilter {
     private static final String TOKEN_SCHEME = "token";
 
     private static final Map<String, String> COMMON_ERRORS = Map.of(
-            "400", "The request cannot be read: a malformed body, an unknown parameter",
-            "401", "The token is missing, unknown, expired or revoked",
-            "403", "The caller may not do this; missing names the permission",
-            "503", "Convoy's database does not work at the moment; Retry-After says when to ask again");
+            "400",
+            "The request cannot be read: a malformed body, an unknown parameter",
+            "401",
+            "The token is missing, unknown, expired or revoked",
+            "403",
+            "The caller may not do this; missing names the permission",
+            "503",
+            "Convoy's database does not work at the moment; Retry-After says when to ask again",
+            "default",
+            "Any other error");
+
+    private final RecordSchemas recordSchemas;
+
+    public OpenApiCompletionFilter(IndexView index) {
+        this.recordSchemas = new RecordSchemas(index);
+    }
 
     @Override
     public void filterOpenAPI(OpenAPI api) {
         Components components = Optional.ofNullable(api.getComponents()).orElseGet(OASFactory::createComponents);
+        components.getSchemas().forEach(recordSchemas::correct);
         components.addSchema(PROBLEM_SCHEMA, createProblemSchema());
         components.addSecurityScheme(
                 TOKEN_SCHEME,
@@ -69,11 +83,22 @@ public class OpenApiCompletionFilter implements OASFilter {
                 Optional.ofNullable(operation.getResponses()).orElseGet(OASFactory::createAPIResponses);
         COMMON_ERRORS.forEach((status, description) -> {
             if (!responses.hasAPIResponse(status)) {
-                responses.addAPIResponse(status, createErrorResponse(description));
+                responses.addAPIResponse(status, OASFactory.createAPIResponse().description(description));
+            }
+        });
+        responses.getAPIResponses().forEach((status, response) -> {
+            if (!status.matches("[23]..")) {
+                response.setContent(createProblemContent());
+            } else if (response.getContent() != null) {
+                response.setContent(ContentTypes.normalize(response.getContent()));
             }
         });
         operation.setResponses(responses);
         if (operation.getRequestBody() != null && operation.getRequestBody().getContent() != null) {
+            operation
+                    .getRequestBody()
+                    .setContent(
+                            ContentTypes.normalize(operation.getRequestBody().getContent()));
             operation
                     .getRequestBody()
                     .getContent()
@@ -83,15 +108,12 @@ public class OpenApiCompletionFilter implements OASFilter {
         }
     }
 
-    private static APIResponse createErrorResponse(String description) {
-        return OASFactory.createAPIResponse()
-                .description(description)
-                .content(OASFactory.createContent()
-                        .addMediaType(
-                                "application/problem+json",
-                                OASFactory.createMediaType()
-                                        .schema(OASFactory.createSchema()
-                                                .ref("#/components/schemas/" + PROBLEM_SCHEMA))));
+    private static Content createProblemContent() {
+        return OASFactory.createContent()
+                .addMediaType(
+                        "application/problem+json",
+                        OASFactory.createMediaType()
+                                .schema(OASFactory.createSchema().ref("#/components/schemas/" + PROBLEM_SCHEMA)));
     }
 
     /** Creates the schema of an RFC 9457 problem document. */
@@ -108,6 +130,7 @@ public class OpenApiCompletionFilter implements OASFilter {
                 .addProperty("status", createSchema(Schema.SchemaType.INTEGER))
                 .addProperty("detail", createSchema(Schema.SchemaType.STRING))
                 .addProperty("instance", createSchema(Schema.SchemaType.STRING))
+                .addProperty("missing", createSchema(Schema.SchemaType.STRING))
                 .addProperty("problems", createSchema(Schema.SchemaType.ARRAY).items(problemItem));
     }
 

@@ -16,10 +16,13 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +56,11 @@ class TokensResource {
     @Operation(summary = "Create a token. Its secret appears only in this response")
     @APIResponse(
             responseCode = "201",
-            description = "The response is a `TokenBody` whose `token` field contains the secret.")
+            description = "The response is a `TokenBody` whose `token` field contains the secret.",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = TokenBody.class)))
     @APIResponse(
             responseCode = "422",
             description = "The name or role is missing, the role is unknown, or the token would already have expired")

@@ -13,10 +13,13 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseStatus;
@@ -53,7 +56,13 @@ class AssessmentResource {
     @Operation(
             summary = "Start to read the selected clusters and to run their planners, without changing anything",
             description = "It replaces the previous assessment. Poll `/assessments/latest` until `finished` is true.")
-    @APIResponse(responseCode = "202", description = "The new `Assessment`")
+    @APIResponse(
+            responseCode = "202",
+            description = "The new `Assessment`",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = Assessment.class)))
     public Assessment startAssessment(@Nullable AssessmentRequest request) {
         String select =
                 Optional.ofNullable(request).map(AssessmentRequest::select).orElse("");
@@ -65,6 +74,13 @@ class AssessmentResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "The progress of the latest assessment, and its findings by remedy and by cluster")
     @APIResponse(responseCode = "404", description = "There is no assessment yet")
+    @APIResponse(
+            responseCode = "200",
+            description = "The assessment",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = Assessment.class)))
     public Assessment getLatestAssessment() {
         return assessments.requireLatest();
     }

@@ -10,7 +10,10 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,13 @@ class ClusterResource {
     @Path("/{name}")
     @Operation(summary = "One cluster, with its inventory entry")
     @APIResponse(responseCode = "404", description = "No such cluster")
+    @APIResponse(
+            responseCode = "200",
+            description = "The cluster",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = ClusterBody.class)))
     public ClusterBody getCluster(@PathParam("name") String name) {
         StoredCluster stored = clusters.requireCluster(name);
         return ClusterBody.of(stored, visibleClusters.summarizeCluster(stored.cluster()));

@@ -13,6 +13,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +39,13 @@ class DiscoveryResource {
             summary = "Read a running cluster and return it as an inventory file. Nothing is stored",
             description = "Convoy cannot read the provider, region or migration target from a cluster. Add them to the"
                     + " file, then import it.")
-    @APIResponse(responseCode = "200", description = "An inventory file of one cluster, as application/yaml or JSON")
+    @APIResponse(
+            responseCode = "200",
+            description = "An inventory file of one cluster, as application/yaml or JSON",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(type = SchemaType.OBJECT)),
+                @Content(mediaType = "application/yaml", schema = @Schema(implementation = String.class))
+            })
     @APIResponse(responseCode = "422", description = "Nothing answers at the address, or the login is refused")
     public String discoverAsYaml(@Nullable DiscoveryRequest request) {
         Fleet fleet = discoverFleet(request);

@@ -14,6 +14,8 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestForm;
@@ -49,7 +51,13 @@ class ImportResource {
                     + " sets the fleet's name if the file cannot specify one. Stored clusters that are not in the"
                     + " file are kept and listed in `missing`. `prune=true` removes them; if they are more than a"
                     + " tenth of the fleet, `confirm` must be set to the number of clusters to remove.")
-    @APIResponse(responseCode = "200", description = "An ImportBody")
+    @APIResponse(
+            responseCode = "200",
+            description = "An ImportBody",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = ImportBody.class)),
+                @Content(mediaType = "application/yaml", schema = @Schema(implementation = String.class))
+            })
     @APIResponse(
             responseCode = "409",
             description = "The import would remove many clusters, or change a cluster that is being migrated.")

@@ -13,6 +13,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,13 @@ class InventoryResource {
             summary = "A fleet as an inventory file, in JSON or with `Accept: application/yaml` in YAML",
             description =
                     "`fleet` is required if there are several. `resolved=true` includes the values that come from rules.")
+    @APIResponse(
+            responseCode = "200",
+            description = "An inventory file",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(type = SchemaType.OBJECT)),
+                @Content(mediaType = "application/yaml", schema = @Schema(implementation = String.class))
+            })
     public String getInventory(
             @QueryParam("fleet") @Nullable String fleet, @QueryParam("resolved") @Nullable String resolved) {
         return InventoryExport.toJson(loadFleet(fleet, resolved));

@@ -17,9 +17,13 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +81,13 @@ class CommentsResource {
     @Operation(
             summary = "Comment on a plan or one of its steps. Until the comment is resolved, the plan cannot be"
                     + " approved and the cluster's migration does not start")
+    @APIResponse(
+            responseCode = "201",
+            description = "The comment",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = CommentBody.class)))
     public Response addComment(@PathParam("name") String name, @Nullable CommentOrder request) {
         if (request == null || request.text() == null) {
             throw Refusal.invalidAt("/text", "Send what you want to say: {\"text\": …, \"step\": …}");

@@ -28,6 +28,8 @@ import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -68,10 +70,16 @@ class PlanResource {
     @RequiresPermission(Permission.PLAN_MAKE)
     @Consumes(MediaType.WILDCARD)
     @Operation(summary = "Read the cluster's state and create a plan. The request needs no body")
-    @APIResponse(responseCode = "201", description = "A new revision was created. The response is its `PlanBody`.")
+    @APIResponse(
+            responseCode = "201",
+            description = "A new revision was created. The response is its `PlanBody`.",
+            content =
+                    @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = PlanBody.class)))
     @APIResponse(
             responseCode = "200",
-            description = "Nothing has changed since the latest revision. The response is that revision's `PlanBody`.")
+            description = "Nothing has changed since the latest revision. The response is that revision's `PlanBody`.",
+            content =
+                    @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = PlanBody.class)))
     @APIResponse(responseCode = "409", description = "The cluster has no target, or its strategy is unknown")
     public Response createPlan(@PathParam("name") String name, @Context UriInfo uri) {
         PlanService.PlanningResult result = plans.createPlan(requireClusterName(name), caller.actor());

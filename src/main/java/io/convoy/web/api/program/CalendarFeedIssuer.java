@@ -14,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * Issues URLs at which a calendar application can subscribe to the migration schedule. Each URL contains a token that
@@ -40,6 +41,7 @@ public class CalendarFeedIssuer {
     }
 
     /** The URL of a calendar feed. Its token is shown only in this response. */
+    @Schema(name = "CalendarFeed")
     public record Feed(String address, String token, Instant expiresAt) {}
 
     /**

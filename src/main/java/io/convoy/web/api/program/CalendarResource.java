@@ -17,12 +17,16 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +102,13 @@ class CalendarResource {
     @Operation(
             summary = "Create a feed URL for your calendar application. The feed shows what you are allowed to see,"
                     + " and the URL is valid for one year")
+    @APIResponse(
+            responseCode = "201",
+            description = "The feed",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = CalendarFeedIssuer.Feed.class)))
     public Response createFeed(@Context UriInfo uri) {
         return Response.status(Response.Status.CREATED)
                 .entity(feedIssuer.issueFeed(uri))

@@ -14,6 +14,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,7 @@ class ClusterSkipResource {
     @Operation(
             summary = "Skip a cluster, so that its wave continues without it. Returns 409 if the cluster is being"
                     + " migrated or has been migrated")
+    @APIResponse(responseCode = "204", description = "The cluster is skipped")
     public void skipCluster(@PathParam("name") ClusterName name, @Nullable SkipOrder request) {
         inventory.get(name);
         if (request == null || request.reason() == null) {
@@ -63,6 +65,7 @@ class ClusterSkipResource {
     @RequiresPermission(Permission.MOVE_START)
     @Path("/retry")
     @Operation(summary = "Start a skipped or rolled back cluster again, with its approved plan")
+    @APIResponse(responseCode = "204", description = "The cluster may start again")
     public void retryCluster(@PathParam("name") ClusterName name) {
         inventory.get(name);
         fourEyes.checkStart(() -> List.of(name));

@@ -38,6 +38,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +78,13 @@ class ProgramResource {
     @Operation(
             summary = "Get the migration program. The ETag is the program's version; there is no ETag until the"
                     + " first version is stored")
+    @APIResponse(
+            responseCode = "200",
+            description = "A program file",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(type = SchemaType.OBJECT)),
+                @Content(mediaType = "application/yaml", schema = @Schema(implementation = String.class))
+            })
     public Response getJson() {
         return toJsonResponse(programs.readProgram());
     }
@@ -136,7 +147,7 @@ class ProgramResource {
     @POST
     @RequiresPermission(Permission.PROGRAM_WRITE)
     @Path("/calendars/{name}")
-    @Consumes("text/calendar")
+    @Consumes({"text/calendar", MediaType.APPLICATION_OCTET_STREAM})
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Import the events of an iCalendar file for the next two years",
@@ -144,6 +155,10 @@ class ProgramResource {
                     + " clusters are migrated only during the events. `timeZone` is required if the file contains"
                     + " times without a time zone. `select` chooses the clusters, in the selector syntax that waves"
                     + " use. Importing a calendar under an existing name replaces that calendar's events.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The new program file",
+            content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(type = SchemaType.OBJECT)))
     public Response importCalendar(
             @PathParam("name") String name,
             @QueryParam("as") @Nullable String as,
@@ -194,6 +209,10 @@ class ProgramResource {
                     + " `allowEmpty=true`. Use `comment` to give the reason for the change, which appears in the"
                     + " list of versions. A deadline, cutover date or calendar that another route has set stays,"
                     + " unless you read the program, remove the entry and send the rest with its `knownEntries`.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The new program file",
+            content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(type = SchemaType.OBJECT)))
     public Response replaceProgram(
             @BeanParam Preconditions preconditions,
             @QueryParam("allowEmpty") @Nullable String allowEmpty,

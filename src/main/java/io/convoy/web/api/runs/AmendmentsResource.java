@@ -15,6 +15,9 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the amendments of a run, which change its remaining steps. */
@@ -56,6 +59,10 @@ class AmendmentsResource {
     @Path("/{number}/plan")
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "The whole amended plan, as YAML")
+    @APIResponse(
+            responseCode = "200",
+            description = "The plan",
+            content = @Content(mediaType = "application/yaml", schema = @Schema(implementation = String.class)))
     public Response getAmendedPlan(@PathParam("id") String id, @PathParam("number") String number) {
         return Response.ok(amendments.readPlan(amendments.requireRun(id), number), "application/yaml")
                 .build();

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,6 +162,7 @@ class RunsResource {
     @RequiresPermission(Permission.MOVE_STOP)
     @Path("/{id}/acknowledgement")
     @Operation(summary = "Tell others that you are attending to the run. The run itself does not change")
+    @APIResponse(responseCode = "204", description = "The run is acknowledged")
     public void acknowledgeRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
         commands.acknowledgeRun(RunId.parse(id), Reason.textOrEmpty(reason));
     }

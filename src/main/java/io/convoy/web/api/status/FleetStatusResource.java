@@ -20,6 +20,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +54,13 @@ class FleetStatusResource {
                     + " `fullyAvailable` and `schemaChangesAllowed` are each true only if at least one cluster is"
                     + " selected, the page contains all selected clusters, and the field is true for every one of"
                     + " them.")
-    @APIResponse(responseCode = "200", description = "A FleetStatusBody, with an ETag")
+    @APIResponse(
+            responseCode = "200",
+            description = "A FleetStatusBody, with an ETag",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = FleetStatusBody.class)))
     @APIResponse(
             responseCode = "304",
             description = "Nothing has changed since the version whose ETag was sent in `If-None-Match`.")

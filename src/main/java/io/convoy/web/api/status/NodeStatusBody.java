@@ -3,6 +3,7 @@ package io.convoy.web.api.status;
 import io.convoy.migration.nodestatus.NodeStatus;
 import io.convoy.migration.nodestatus.ObservedNode;
 import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public record NodeStatusBody(
      * @param progress from 0 to 1, or null if it cannot be measured
      * @param etaSeconds the estimated remaining time, or null if it is unknown
      */
+    @Schema(name = "NodeOperation")
     public record Operation(
             String kind,
             @Nullable Double progress,

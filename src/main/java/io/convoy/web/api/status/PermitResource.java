@@ -24,6 +24,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +90,13 @@ class PermitResource {
             description = "Until you return the permit or it expires, no migration starts anything that a schema change"
                     + " could break. Repeating the request with the same `Idempotency-Key` header returns the same"
                     + " permit.")
-    @APIResponse(responseCode = "201", description = "A PermitBody")
+    @APIResponse(
+            responseCode = "201",
+            description = "A PermitBody",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = PermitBody.class)))
     @APIResponse(
             responseCode = "422",
             description = "`ttl` is not between `PT10S` (10 seconds) and `PT1H` (one hour), or `purpose` is missing.")

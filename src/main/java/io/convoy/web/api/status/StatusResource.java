@@ -25,6 +25,8 @@ import jakarta.ws.rs.sse.Sse;
 import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +58,11 @@ class StatusResource {
                     + " a node, the node is not reported as available, and schema changes are not allowed.")
     @APIResponse(
             responseCode = "200",
-            description = "The response is a `ClusterStatusBody`. Its `version` is also the ETag.")
+            description = "The response is a `ClusterStatusBody`. Its `version` is also the ETag.",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = ClusterStatusBody.class)))
     @APIResponse(
             responseCode = "304",
             description = "Nothing has changed since the version whose ETag was sent in `If-None-Match`.")
