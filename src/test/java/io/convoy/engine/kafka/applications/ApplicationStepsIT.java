@@ -222,7 +222,7 @@ class ApplicationStepsIT {
         }
         awaitCopy(rig, SHARED);
 
-        try (var firewall = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        try (var firewall = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var shop = createDefaultProducer(DESTINATION.bootstrapServers());
                 var till = createDefaultProducer("127.0.0.1:" + firewall.getLocalPort())) {
             var unused = CompletableFuture.runAsync(() -> write(till, SHARED, 0, 1));
