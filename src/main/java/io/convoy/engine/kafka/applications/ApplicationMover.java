@@ -18,7 +18,6 @@ import io.convoy.migration.plan.model.ClientGate.Action;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -168,8 +167,9 @@ final class ApplicationMover {
     Optional<ApplicationTrouble> findTrouble() {
         ApplicationStatus status = dialogue.status();
         boolean isRunning = !move().isReturning() && !move().hasReached(Stage.STOPPED) && !isAnswered();
-        Instant due = (isRunning && move().stage() == Stage.PENDING ? move().since() : status.since())
-                .plus(isRunning ? EXPECTED_DELAY_WHILE_RUNNING : AwaitLastRecordsHandler.EXPECTED_DELAY);
+        Instant due = FirstObjection.observe(application.name(), isRunning && !objections.isEmpty(), poll.context())
+                .map(first -> first.plus(EXPECTED_DELAY_WHILE_RUNNING))
+                .orElse(status.since().plus(AwaitLastRecordsHandler.EXPECTED_DELAY));
         if (!objections.isEmpty() && (!now.isBefore(due) || !rateFalls.isEmpty())) {
             return Optional.of(new ApplicationTrouble(status, objections));
         }
@@ -204,9 +204,6 @@ final class ApplicationMover {
                 && passes(checks().recordConnectors(), dialogue::waitFor)
                 && passes(SeenProducers.observe(checks()), dialogue::waitFor)) {
             leavePending();
-        } else if (awaitsTurn) {
-            // The wait for its turn does not count as being held up.
-            poll.store(move().enter(Stage.PENDING, now.truncatedTo(ChronoUnit.MINUTES)));
         }
     }
 
