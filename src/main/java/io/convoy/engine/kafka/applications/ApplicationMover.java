@@ -214,15 +214,7 @@ final class ApplicationMover {
                 .or(() -> poll.findOutdatedPredecessor(application));
         awaitsTurn = reason.isPresent();
         reason.ifPresent(report);
-        if (awaitsTurn) {
-            return false;
-        }
-        List<StepObjection> backlogs = checks().checkBeforeAsking();
-        if (!backlogs.isEmpty() && checks().lastRecords().isCopyExpectedToLag()) {
-            report.accept("Waits for " + LastRecords.describe(backlogs));
-            return false;
-        }
-        return passes(backlogs, report);
+        return !awaitsTurn && passes(checks().checkBeforeAsking(), report);
     }
 
     private void leavePending() {
