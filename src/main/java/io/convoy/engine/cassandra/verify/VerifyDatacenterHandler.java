@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -64,18 +65,33 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
             return obstacle.get();
         }
         Optional<SampleMemory.State> stored = memory.get().flatMap(SampleMemory::sample);
+        if (stored.filter(state -> context.now().isBefore(state.polledAt().plus(Duration.ofMinutes(1))))
+                .isEmpty()) {
+            observeLosses(snapshot, context);
+        }
         if (stored.isEmpty()) {
             checkCopy(step, snapshot, context);
         }
+        Set<String> outlasted = listOutlastedTables(step, snapshot, context);
         RowSample sample = new RowSample(
                 step,
                 snapshot,
                 stored.orElseGet(() -> new SampleMemory.State("", Map.of(), Map.of(), Duration.ZERO, context.now())),
-                WaivedTables.list(context),
+                Stream.concat(WaivedTables.list(context).stream(), outlasted.stream())
+                        .collect(Collectors.toSet()),
                 context.now());
         // The step ends a poll after its sample, so that its preparation sees what the sample has recorded.
         if (stored.isPresent() && sample.isComplete()) {
-            return finish(sample.describe(), context);
+            return finish(
+                    Stream.concat(
+                                    sample.describe().stream(),
+                                    outlasted.stream()
+                                            .sorted()
+                                            .map(
+                                                    table -> "Table " + table
+                                                            + " was not sampled after an outage had outlasted its gc_grace_seconds"))
+                            .toList(),
+                    context);
         }
         AdaptiveConcurrencyLimit limit =
                 snapshot.clusterConnections().updateConcurrencyLimit(snapshot.liveNodes(), connections.executor());
@@ -115,7 +131,19 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 .findFirst();
     }
 
-    private void checkCopy(VerifyDatacenter step, RepairClusterSnapshot snapshot, StepContext context) {
+    /** A quorum read repairs its replicas, so it would spread a row whose purged deletion one of them has missed. */
+    private static Set<String> listOutlastedTables(
+            VerifyDatacenter step, RepairClusterSnapshot snapshot, StepContext context) {
+        List<LossEvent> events = LossLog.find(context.notes()).orElseThrow().events();
+        return step.keyspaces().stream()
+                .flatMap(name -> snapshot.findKeyspace(name).stream())
+                .flatMap(keyspace -> keyspace.tables().stream()
+                        .filter(table -> events.stream().anyMatch(event -> event.outlasts(table)))
+                        .map(table -> keyspace.name() + "." + table.name()))
+                .collect(Collectors.toSet());
+    }
+
+    private void observeLosses(RepairClusterSnapshot snapshot, StepContext context) {
         LossLog.observe(
                 context.notes(),
                 NodeHintCounts.takeSnapshot(
@@ -124,6 +152,9 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                         context.now(),
                         connections.executor()),
                 snapshot.ring());
+    }
+
+    private void checkCopy(VerifyDatacenter step, RepairClusterSnapshot snapshot, StepContext context) {
         record(
                 LossEvent.Cause.INCOMPLETE_COPY,
                 new ReplicaSizes(WriteFlow.of(step, context.direction()), snapshot, connections.executor())
