@@ -21,6 +21,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StreamGate;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -117,7 +118,7 @@ public final class Pulls {
         return new PullJob.Result(Optional.of(progress), progress.fractionDone(), isRunning, downNodes, failure);
     }
 
-    /** The pulls of a range count only together, so any change of the ring discards the batch's progress. */
+    /** The pulls of a range count only together, so a batch keeps its progress only while the same hosts pull the same ranges. */
     private RepairLedger createLedger(PullJob job, Keyspace keyspace, RepairClusterSnapshot snapshot) {
         Set<String> sources = snapshot.addressesIn(List.of(job.flow().origin()));
         Set<String> targets = snapshot.addressesIn(List.of(job.flow().destination()));
@@ -132,6 +133,8 @@ public final class Pulls {
                         + new TreeSet<>(job.lostSources()) + job.usesAllSources() + job.sectors() + "/" + job.batch()
                         + "/" + ranges.size())
                 .brief();
+        Map<String, String> hostIds =
+                snapshot.ring().peers().stream().collect(Collectors.toMap(Peer::address, Peer::hostId));
         List<RepairCommand> commands =
                 commandCache.getOrCreate(new RepairCommandCache.Key(job.keyspace(), fingerprint, targets, size), () -> {
                     Set<String> usable = new HashSet<>(sources);
@@ -150,9 +153,32 @@ public final class Pulls {
                         throw new UnreachableException(
                                 "The nodes do not agree yet on the replicas of " + job.keyspace());
                     }
-                    return PullPlanner.planCommands(job, pairs.orElse(List.of()), size);
+                    return PullPlanner.planCommands(
+                            job,
+                            pairs.orElse(List.of()).stream()
+                                    .sorted(Comparator.comparing(
+                                            pair -> hostIds.get(pair.target()) + hostIds.get(pair.source())))
+                                    .toList(),
+                            size);
                 });
-        return new RepairLedger(fingerprint, size, commands, job.progress());
+        String digest = job.progress()
+                .flatMap(KeyspaceRepairProgress::coverage)
+                .filter(coverage -> coverage.work().equals(fingerprint))
+                .map(CommandCoverage::ranges)
+                .orElseGet(() -> digestByHostIds(commands, hostIds));
+        RepairLedger ledger = new RepairLedger(digest, size, commands, job.progress());
+        ledger.setCoverage(new CommandCoverage(snapshot.ring().fingerprint(), fingerprint, digest, List.of()));
+        return ledger;
+    }
+
+    private static String digestByHostIds(List<RepairCommand> commands, Map<String, String> hostIds) {
+        return Digest.of(commands.stream()
+                        .map(command -> command.nodes().stream()
+                                        .map(hostIds::get)
+                                        .sorted()
+                                        .toList() + " " + command.ranges())
+                        .collect(Collectors.joining()))
+                .brief();
     }
 
     /**
