@@ -4,6 +4,7 @@ import io.convoy.common.base.StepId;
 import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.baseline.Pass;
 import io.convoy.engine.cassandra.baseline.PassLog;
+import io.convoy.engine.cassandra.ring.LostMember;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.notes.CancelledDowntime;
@@ -133,11 +134,19 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
 
     private Optional<String> findObstacle(Ring ring, Passes passes, PassRequest request, Outcome outcome) {
         return describeDownNodes(ring, passes)
+                .or(() -> describeLostNode(context))
                 .or(() -> describeHints(ring, request))
                 .or(() -> passes.planner().estimateDue(request).map(time -> "a pass has not ended"))
                 .or(() -> outcome instanceof Outcome.NeedsOperator blocked
                         ? Optional.of(describeBlock(blocked))
                         : Optional.empty());
+    }
+
+    private static Optional<String> describeLostNode(StepContext context) {
+        return LostMember.listIn(context.notes()).stream()
+                .filter(member -> !member.keyspacesToRepair().isEmpty())
+                .findFirst()
+                .map(member -> "the repair after the loss of " + member.address() + " has not ended");
     }
 
     private String describeBlock(Outcome.NeedsOperator blocked) {
