@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.store.AmendmentStore;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.simulation.LongMove;
 import io.convoy.simulation.MoveFigures;
 import java.time.Duration;
@@ -51,14 +52,20 @@ final class MoveAims {
             assertThat(cluster.ring.machines.values())
                     .hasSize(shape.datacenters() * shape.nodes())
                     .allMatch(server -> server.datacenter.startsWith("new") && server.hasClients());
+            double passSeconds = shape.bytesPerNode() / Repairs.VALIDATION_BYTES_PER_SECOND;
+            long budget = VerifyDatacenter.PASS_BUDGET.toSeconds();
+            // Where two passes fit into the budget, the rule repeats them: within it before the cutover, and for as
+            // long again afterwards.
+            double repeatSeconds = 2 * passSeconds < budget ? 2 * budget - passSeconds : 0;
             SoftAssertions.assertSoftly(aims -> {
                 aims.assertThat(world.job.longestWait)
                         .as("wait for a permit after %s", world.job.refusalsOfLongestWait)
                         .isLessThanOrEqualTo(LONGEST_FREEZE);
-                aims.assertThat(passes).as("passes over the data").isBetween(0.95, 2.2);
+                aims.assertThat(passes).as("passes over the data").isBetween(0.95, 2.2 + repeatSeconds / passSeconds);
                 aims.assertThat(figures.workingTimePerEstimate())
                         .as("working time / estimate")
-                        .isBetween(0.8, 1.25);
+                        .isBetween(
+                                0.8, 1.25 + repeatSeconds / figures.estimate().toSeconds());
                 // A replaced node's ranges are copied again.
                 if (!hasAmendments) {
                     aims.assertThat(streamed).as("bytes streamed / data").isBetween(0.9, 1.1);
