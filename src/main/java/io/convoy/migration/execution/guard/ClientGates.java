@@ -20,6 +20,7 @@ import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -73,7 +74,14 @@ public class ClientGates {
         // The opening is stored before the handler acts, so that a failed or lost webhook call cannot leave the gate
         // recorded as one that has never asked.
         boolean opens = attempt.findGateClosure().isPresent() || (bound.isPresent() && !wasOpen);
-        return opens ? Optional.of(Outcome.waiting("The gate opens", Duration.ZERO)) : Optional.empty();
+        // A question is asked by storing it. A fault between two polls would leave stopped clients neither asked nor
+        // free to return.
+        boolean asksStoppedClients = bound.isPresent()
+                && gate.get().action() == ClientGate.Action.START
+                && !(gate.get().step() instanceof GeneralStep.Webhook);
+        return opens && !asksStoppedClients
+                ? Optional.of(Outcome.waiting("The gate opens", Duration.ZERO))
+                : Optional.empty();
     }
 
     /** Returns the bound of the step's downtime. A restored run has none, because it cannot know where its clients have been. */
