@@ -132,8 +132,12 @@ class OwnerJourneyTest {
 
             given().post(API + "/waves/" + name + "/start").then().statusCode(200);
             browser.openPage(console + awaitLinkInMail("takes your answer"));
-            assertThat(browser.evaluate("document.body.innerText").asText())
-                    .doesNotContain("rival", "Open the question");
+            assertThat(browser.evaluate("document.body.innerText").asText()).doesNotContain("rival");
+            assertThat(browser.evaluate(
+                                    "[...document.links].filter(link => link.innerText.includes('Open the question')).map(link => link.pathname + link.hash).join()")
+                            .asText())
+                    .as("an owner is sent to the board, and never to the operator's gate")
+                    .isEqualTo("/ui/my-clusters#board");
             keys.expandSection("Answer for billing")
                     .tabTo("Comment")
                     .type("moved")
