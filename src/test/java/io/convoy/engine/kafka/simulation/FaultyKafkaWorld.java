@@ -1,6 +1,5 @@
 package io.convoy.engine.kafka.simulation;
 
-import io.convoy.simulation.search.Invariant;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.execution.run.OperatorRequest;
@@ -20,6 +19,7 @@ import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.Harm;
+import io.convoy.simulation.search.Invariant;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
