@@ -277,7 +277,8 @@ class ScheduleApiTest {
     void aCommittedWaveKeepsItsDatesWhenItCouldStartEarlier() {
         clusters = fleet.importAndApprove(2, Duration.ofMillis(100));
         putProgram(day);
-        assertThat(convoy("schedule", "commit", "dated")).contains("are committed", "2 approved", "--p80");
+        assertThat(convoy("schedule", "commit", "dated"))
+                .contains("are committed", "2 of 2 clusters yet to start are approved", "--p80");
         assertThat(convoy("schedule", "commit", "dated", "--p80")).contains("They are P80 dates");
         Program stored = ProgramSerializer.parse(get(API + "/program").asString());
         ProgramCalls.putProgram(ProgramSerializer.toYaml(stored.withWaves(List.of(Wave.of("dated", clusters)))))

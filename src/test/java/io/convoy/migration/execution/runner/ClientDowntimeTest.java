@@ -219,7 +219,7 @@ class ClientDowntimeTest {
         assertThat(inTransaction(() -> rig.scripts.lastContext().toWebhookCall("")))
                 .extracting("direction", "repetition")
                 .containsExactly("forward", 1);
-        poll(6);
+        poll(5);
         assertThat(rig.scripts.calls()).hasSize(6);
         assertThat(currentIndex()).isEqualTo(indexOf("start-clients") + 1);
     }
@@ -247,7 +247,7 @@ class ClientDowntimeTest {
     @Test
     void aDowntimeIsNotCancelledOnceItsStartGateHasBeenOpen() {
         reachStartGate();
-        poll(1);
+        askWithoutAnswer(currentIndex(), Direction.FORWARD);
         rig.proofs.add(new ScriptedProof(() -> Optional.of(RunRig.waitingOutcome())));
         poll(2);
 
