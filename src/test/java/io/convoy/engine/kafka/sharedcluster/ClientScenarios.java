@@ -187,7 +187,7 @@ final class ClientScenarios implements AutoCloseable {
                 return gate.poll(position, context, () -> handler.advance(cutover, context));
             }
         };
-        rig.continueUntil(split, step, reportsProgress("ledger is asked"));
+        rig.continueUntil(split, step, reportsProgress("ledger, reports, writer: asked to move"));
         gate.answer("ledger", "reports", "writer");
         rig.continueUntil(split, step, outcome -> listObjectionNames(outcome).contains("application:writer"));
 
