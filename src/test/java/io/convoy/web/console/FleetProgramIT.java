@@ -83,16 +83,15 @@ class FleetProgramIT {
         rollBackAndRetryAnotherPilot(answered);
 
         user.click("Program", "1 of 212");
-        // The browser logs the refusal of the unmapped spreadsheet, and nothing else.
-        assertThat(browser.errors()).singleElement().asString().contains("status of 422", "/ui/import");
+        assertThat(browser.errors()).isEmpty();
     }
 
     private void importSpreadsheet() throws IOException {
         user.click("Import clusters", "You see a preview first").focus("File");
         new Keyboard(browser).chooseFile(Files.writeString(DIRECTORY.resolve("fleet.csv"), writeSpreadsheet()));
         user.check("Simulated rehearsal").fill("Target provider", "gcp").fill("Target region", "europe-west3");
-        // The file's headers are not Convoy's, so the page proposes a mapping, which is right.
-        user.click("Show what it would change", "Line 1:").click("Update the preview", "rehearsal · gcp/europe-west3");
+        // The file's headers are not Convoy's, so the preview uses the proposed columns.
+        user.click("Show what it would change", "rehearsal · gcp/europe-west3");
         PageCheck.checkOpenPage(browser, "import");
         user.click("Import it", "212 new clusters");
     }
