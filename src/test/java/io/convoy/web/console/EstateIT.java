@@ -72,15 +72,14 @@ class EstateIT {
             open.accept("/ui/assessment");
             user.click("Assess the clusters", "40 clusters: The inventory does not say how to reach");
             softly.check(() -> PageCheck.checkOpenPage(browser, "assessment"));
-            // The browser logs the refusal of the unmapped spreadsheet, and nothing else.
-            assertThat(browser.errors()).singleElement().asString().contains("status of 422", "/ui/import");
+            assertThat(browser.errors()).isEmpty();
         }
     }
 
     private static void importTable(Pointer user) {
         user.focus("File");
         new Keyboard(user.browser()).chooseFile(TABLE);
-        user.click(PREVIEW, "Line 1:").click("Update the preview", "Clusters without a target: 40");
+        user.click(PREVIEW, "Clusters without a target: 40");
         assertThat(user.browser().evaluate("document.body.innerText").asText())
                 .containsOnlyOnce("read as TB")
                 .doesNotContain("size '");
