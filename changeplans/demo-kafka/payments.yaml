@@ -11,7 +11,7 @@ findings:
     remedy: Give them disks with room to grow. Convoy checks their free space before and while partitions move.
   - severity: WARNING
     subject: upgrades
-    message: "Deleted controllers stay registered, also after a rollback. Kafka then refuses a metadata.version above their release."
+    message: "Deleted controllers stay registered below metadata.version 4.4, also after a rollback. Kafka then refuses a metadata.version above their release."
     remedy: "At the next upgrade, briefly run an empty controller of the newer release under each deleted id. The aftercare item old-controllers has the steps."
   - severity: NOTE
     subject: leaders

@@ -1,6 +1,7 @@
 package io.convoy.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.lab.kafkaclients.KafkaWitness;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.ControllerIdNotRegisteredException;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,6 +177,10 @@ class KafkaStrategiesIT {
                 "strategy: kafka-shared-cluster");
 
         moveShared();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", AFTER))) {
+            assertThatThrownBy(() -> admin.unregisterController(1).all().get())
+                    .hasCauseInstanceOf(ControllerIdNotRegisteredException.class);
+        }
     }
 
     private void moveShared() {

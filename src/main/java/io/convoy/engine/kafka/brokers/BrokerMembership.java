@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.brokers;
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.HostResolver;
 import io.convoy.common.base.RunId;
+import io.convoy.engine.kafka.config.VersionChange;
 import io.convoy.engine.kafka.connection.KafkaConnector;
 import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
@@ -163,10 +164,15 @@ public final class BrokerMembership implements NodeMembershipCheck {
                 .filter(node -> !Collections.disjoint(collectBrokerIds(List.of(node), liveBrokers), liveBrokers.ids()))
                 .map(node -> NodeOrder.of(context.cluster(), step, node))
                 .toList();
-        return voterRemover
+        Optional<Outcome> pending = voterRemover
                 .removeNextVoter(collectBrokerIds(nodes, liveBrokers), liveCluster, step, context)
                 .or(() -> brokerStopper.stopBrokers(context.cluster(), runningNodes))
                 .map(outcome -> extendPollDelay(outcome, liveBrokers.brokers().size()));
+        if (pending.isEmpty() && !VersionChange.of(context.cluster()).isTargetBefore(4, 4)) {
+            // Kafka checks every feature upgrade against all registered controllers.
+            collectBrokerIds(nodes, liveBrokers).forEach(liveCluster::unregisterController);
+        }
+        return pending;
     }
 
     /** Only the nodes of a shared cluster have ids. A start for a forgotten client registers such a broker again, which this undoes. */
@@ -188,6 +194,7 @@ public final class BrokerMembership implements NodeMembershipCheck {
                 return Optional.of("controller " + broker + " votes again. Remove it from the quorum first");
             }
             liveCluster.unregisterBroker(broker);
+            liveCluster.unregisterController(broker.value());
             return Optional.empty();
         });
     }

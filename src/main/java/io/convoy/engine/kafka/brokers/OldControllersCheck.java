@@ -39,7 +39,8 @@ final class OldControllersCheck implements AftercareCheck {
         return new ItemDefinition(
                 "old-controllers",
                 "Registrations of the old controllers",
-                "While the controllers " + ids
+                "If metadata.version was 4.4 or later, the run has removed them: confirm this item. While the controllers "
+                        + ids
                         + " are registered, Kafka refuses a metadata.version above their release. For each id that its refusal names, start an empty controller of the newer release with that node.id and"
                         + " controller.quorum.auto.join.enable=false, formatted with --no-initial-controllers, and delete it after the upgrade. From metadata.version 4.4, unregister the ids for good. Add this to your upgrade procedure, then confirm this item.",
                 DUE_AFTER,

@@ -35,6 +35,7 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
+import org.apache.kafka.common.errors.ControllerIdNotRegisteredException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -229,6 +230,19 @@ public final class LiveCluster {
             boolean needsNoUnregistration = e.getCause() instanceof BrokerIdNotRegisteredException
                     || e.getCause() instanceof UnsupportedVersionException;
             if (!needsNoUnregistration) {
+                throw e;
+            }
+        }
+    }
+
+    /** Removes a controller's registration, if it has one and {@code metadata.version} is 4.4 or later (KIP-1312). */
+    @NeedsNoProof("The controller keeps its log, and registers again when it starts.")
+    public void unregisterController(int id) {
+        try {
+            await(admin.unregisterController(id).all(), "unregistering controller " + id);
+        } catch (UnreachableKafkaException e) {
+            if (!(e.getCause() instanceof ControllerIdNotRegisteredException
+                    || e.getCause() instanceof UnsupportedVersionException)) {
                 throw e;
             }
         }

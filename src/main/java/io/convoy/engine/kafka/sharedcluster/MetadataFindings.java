@@ -28,7 +28,7 @@ final class MetadataFindings {
     private static final Finding REGISTERED_CONTROLLERS = new Finding(
             Severity.WARNING,
             "upgrades",
-            "Deleted controllers stay registered, also after a rollback. Kafka then refuses a metadata.version above their release.",
+            "Deleted controllers stay registered below metadata.version 4.4, also after a rollback. Kafka then refuses a metadata.version above their release.",
             "At the next upgrade, briefly run an empty controller of the newer release under each deleted id. The aftercare item old-controllers has the steps.");
 
     private static final Finding KAFKA_4 = new Finding(

@@ -122,7 +122,7 @@ public final class FaultyBrokers implements KafkaConnector {
             case "describeMetadataQuorum" ->
                 new Object[] {read(source, "quorum", cluster::voters).thenApply(FaultyBrokers::toQuorum)};
             case "listPartitionReassignments" -> new Object[] {KafkaFuture.completedFuture(Map.of())};
-            case "unregisterBroker" -> new Object[] {KafkaFuture.completedFuture(null)};
+            case "unregisterBroker", "unregisterController" -> new Object[] {KafkaFuture.completedFuture(null)};
             default -> throw new UnsupportedOperationException(method.getName());
         };
     }

@@ -53,6 +53,7 @@ record AdminWrites(VirtualKafka kafka, boolean isDelivered) {
             case "updateFeatures" ->
                 List.of(Map.of("kraft.version", changeQuorum(() -> kafka.quorum.isStatic &= !kafka.isAtLeast("4.1"))));
             case "unregisterBroker" -> List.of(changeQuorum(() -> unregister((Integer) arguments[0])));
+            case "unregisterController" -> List.of(changeQuorum(() -> unregisterController((Integer) arguments[0])));
             default -> throw new AssertionError("The simulation has no " + method);
         };
     }
@@ -123,6 +124,13 @@ record AdminWrites(VirtualKafka kafka, boolean isDelivered) {
             throw new BrokerIdNotRegisteredException("Broker " + broker + " is not registered");
         }
         kafka.fence(broker);
+    }
+
+    private void unregisterController(int id) {
+        VirtualAdmin.requireSupport(kafka.isAtLeast("4.4"));
+        if (kafka.quorum.voters.containsKey(id)) {
+            throw new AssertionError("Controller " + id + " still votes");
+        }
     }
 
     private KafkaFuture<?> changeQuorum(Runnable change) {
