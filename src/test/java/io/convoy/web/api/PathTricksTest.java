@@ -33,6 +33,8 @@ class PathTricksTest {
                 "/api%2Fv1/audit",
                 "/api/v1/audit/",
                 "/api/v1/audit;a=b",
+                "/api/v1/audit%3Ba=b",
+                "/api%5Cv1/audit",
                 "/api;a=b/v1/audit",
                 "/;a=b/api/v1/audit",
                 "/API/v1/audit"
