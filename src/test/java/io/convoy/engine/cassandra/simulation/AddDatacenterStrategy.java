@@ -39,6 +39,9 @@ public final class AddDatacenterStrategy implements Strategy {
     private static final Choice LONGEST_FREEZE = Choice.of("longestFreeze", "none", "30m");
     private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
 
+    /** Only written scenarios choose a quiet time. */
+    private static final Choice CLIENTS_QUIET = Choice.of("clientsQuiet", "none");
+
     /** Such a move takes several times the processor time of a small one. */
     private static final Choice LARGE = Choice.ofRare("large", "no", "yes", 20);
 
@@ -102,6 +105,7 @@ public final class AddDatacenterStrategy implements Strategy {
                 THROTTLE,
                 LONGEST_FREEZE,
                 KEEP_OLD_DATA,
+                CLIENTS_QUIET,
                 STAYING,
                 PLANNED_BY);
     }
@@ -169,7 +173,8 @@ public final class AddDatacenterStrategy implements Strategy {
                         options.text(COMPARE))
                 + describeTargetKey(THROTTLE, options)
                 + describeTargetKey(LONGEST_FREEZE, options)
-                + describeTargetKey(KEEP_OLD_DATA, options));
+                + describeTargetKey(KEEP_OLD_DATA, options)
+                + describeTargetKey(CLIENTS_QUIET, options));
     }
 
     private static String describeStayingDatacenter(Chosen options) {
