@@ -264,7 +264,7 @@ steps:
           factors:
             dc_old: 3
       why: "Back to NetworkTopologyStrategy{dc_old=3}, once the new nodes have left. Every row is where it was."
-    why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Changed and repaired now, no read ever meets an empty replica."
+    why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Convoy makes the change first, and repairs any replica that it adds."
     expected: PT5S
     limit: PT15M
   - id: 080-repair-first-system_distributed
@@ -292,7 +292,7 @@ steps:
           dc_old: 3
     undo:
       why: "It stays on NetworkTopologyStrategy{dc_old=3}, because going back to SimpleStrategy{replication_factor=3} would move replicas to nodes that lack rows."
-    why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Changed and repaired now, no read ever meets an empty replica."
+    why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Convoy makes the change first, and repairs any replica that it adds."
     expected: PT5S
     limit: PT15M
   - id: 100-settle-repair-system_distributed
@@ -333,7 +333,7 @@ steps:
           dc_old: 3
     undo:
       why: "It stays on NetworkTopologyStrategy{dc_old=3}, because going back to SimpleStrategy{replication_factor=2} would move replicas to nodes that lack rows."
-    why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Changed and repaired now, no read ever meets an empty replica."
+    why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Convoy makes the change first, and repairs any replica that it adds."
     expected: PT5S
     limit: PT15M
   - id: 130-settle-repair-system_traces

@@ -14,6 +14,7 @@ import io.convoy.migration.plan.model.CassandraStep.Preflight;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.migration.plan.model.CassandraStep.ResumeRepairs;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
+import io.convoy.migration.plan.model.Replication;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +70,8 @@ final class SafetyPhase {
             if (!keyspace.placementUnchanged()) {
                 steps.add(draftRepairBeforeChange(keyspace));
             }
+            keyspace.findIntermediateReplication(migration)
+                    .ifPresent(replication -> steps.addAll(draftSecondReplica(keyspace, replication)));
             if (keyspace.isSystemAuth() || !keyspace.isAlreadyPrepared()) {
                 steps.add(draftPerDatacenterReplication(keyspace));
             }
@@ -130,6 +133,28 @@ final class SafetyPhase {
                 .isPresent();
     }
 
+    private List<StepDraft> draftSecondReplica(KeyspaceMigration keyspace, Replication replication) {
+        String name = keyspace.name();
+        return List.of(
+                StepDraft.of(
+                                SAFETY_PHASE,
+                                "second-replica-" + name,
+                                "Give " + name + " a second replica",
+                                new SetReplication(name, replication),
+                                policy.rates().schemaChange())
+                        .withReason(
+                                "Replicas are added one at a time, so that every quorum includes one that has the roles.")
+                        .notUndone("The added replica may have the latest changes of roles."),
+                StepDraft.of(
+                                SAFETY_PHASE,
+                                "second-replica-repair-" + name,
+                                "Repair " + name + " on its second replica",
+                                new RepairKeyspace(name, migration.existingDatacenters()),
+                                estimateRepairDuration(keyspace))
+                        .withReason("Otherwise the second and the third replica would form an empty quorum.")
+                        .notUndone("A repair only adds missing data to replicas."));
+    }
+
     private StepDraft draftPerDatacenterReplication(KeyspaceMigration keyspace) {
         StepDraft draft = StepDraft.of(
                         SAFETY_PHASE,
@@ -155,8 +180,8 @@ final class SafetyPhase {
     private String explainReplicationChange(KeyspaceMigration keyspace) {
         if (OperatorReplication.isManagedByOperator(keyspace.name(), migration)) {
             return "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new"
-                    + " cluster is there, without a repair. Changed and repaired now, no read ever meets an empty"
-                    + " replica.";
+                    + " cluster is there, without a repair. Convoy makes the change first, and repairs any replica"
+                    + " that it adds.";
         }
         if (keyspace.isSystemAuth()) {
             return "A node that joins while system_auth is on SimpleStrategy becomes a replica of roles that it does"

@@ -124,6 +124,29 @@ public record KeyspaceMigration(
         return currentReplication.equals(preparedReplication);
     }
 
+    /**
+     * Returns a replication of system_auth to set and repair before the prepared one. Two empty replicas beside a single
+     * full one would form a quorum that denies logins, whereas one empty replica never does.
+     */
+    public Optional<Replication> findIntermediateReplication(DatacenterMigration migration) {
+        Replication intermediate = preparedReplication;
+        for (String datacenter : migration.existingDatacenters()) {
+            if (hasSingleReplicaIn(datacenter, migration)
+                    && preparedReplication.replicasIn(datacenter) > 2
+                    && migration.membersIn(datacenter).size() > 2) {
+                intermediate = intermediate.withReplicas(datacenter, 2);
+            }
+        }
+        return Optional.of(intermediate).filter(found -> isSystemAuth() && !found.equals(preparedReplication));
+    }
+
+    private boolean hasSingleReplicaIn(String datacenter, DatacenterMigration migration) {
+        return currentReplication.isPerDatacenter()
+                ? currentReplication.replicasIn(datacenter) == 1
+                : migration.existingDatacenters().size() == 1
+                        && currentReplication.factors().getOrDefault(REPLICATION_FACTOR_KEY, 1) == 1;
+    }
+
     /** Returns whether the prepared replication can make a source node a replica of rows that it lacks. */
     boolean addsSourceReplicas(DatacenterMigration migration) {
         return currentReplication.isPerDatacenter()

@@ -64,6 +64,14 @@ public final class HostedRing {
         return Collections.unmodifiableMap(ring.keyspaces);
     }
 
+    /** Sets the replicas of the roles in each datacenter, before any role is loaded. */
+    public void replicateRoles(int replicas) {
+        ring.replicate(
+                "system_auth",
+                Replication.perDatacenter(ring.replicationOf("system_auth").factors().keySet().stream()
+                        .collect(Collectors.toMap(name -> name, any -> replicas))));
+    }
+
     /** Adds rows that no client changes, such as the roles. A missing keyspace is created like {@code system_auth}. */
     public void loadRows(String keyspace, int count) {
         if (!ring.keyspaces.containsKey(keyspace)) {

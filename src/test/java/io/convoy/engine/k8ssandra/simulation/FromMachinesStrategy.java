@@ -25,6 +25,7 @@ public final class FromMachinesStrategy implements Strategy {
     private static final Choice DATACENTERS = Choice.of("datacenters", 1, 1, 1, 1, 1, 2);
     private static final Choice OLD_NODES = Choice.of("old-nodes", 3, 3, 3, 4);
     private static final Choice GIGABYTES = Choice.of("gigabytes", 4, 1, 1);
+    private static final Choice ROLE_REPLICAS = Choice.of("role-replicas", 3, 3, 3, 1);
 
     /** Its addresses are never dialled. */
     private static final String ENTRY = """
@@ -55,6 +56,7 @@ public final class FromMachinesStrategy implements Strategy {
                 DATACENTERS,
                 OLD_NODES,
                 GIGABYTES,
+                ROLE_REPLICAS,
                 DATA_PLANES,
                 REBUILD,
                 KEEP_OLD_DATA,
@@ -66,6 +68,9 @@ public final class FromMachinesStrategy implements Strategy {
     public World createWorld(long seed, Chosen options) {
         List<Site> sites = new ArrayList<>();
         World cassandra = AddDatacenterStrategy.createWorld(seed, options, createEntry(options), ring -> {
+            if (options.number(ROLE_REPLICAS) == 1) {
+                ring.replicateRoles(1);
+            }
             sites.addAll(NewClusterStrategy.createSites(ring, options));
             sites.get(1)
                     .controlPlane
