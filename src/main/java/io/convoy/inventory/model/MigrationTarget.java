@@ -64,6 +64,9 @@ public record MigrationTarget(
 
     public static final Duration DEFAULT_LONGEST_FREEZE = Duration.ofHours(2);
 
+    public static final String NEW_BROKERS_WAIVER = "gate:confirm-new-brokers";
+    public static final String POINT_OF_NO_RETURN_WAIVER = "gate:point-of-no-return";
+
     public MigrationTarget {
         ValueSyntax.requireIdentifier(strategy);
         datacenters = List.copyOf(datacenters);
@@ -116,6 +119,12 @@ public record MigrationTarget(
         return cluster.target()
                 .flatMap(target -> target.clients().longestFreeze())
                 .orElse(DEFAULT_LONGEST_FREEZE);
+    }
+
+    /** Returns whether the old data is kept, and the quiet time is long enough to show a daily job. */
+    public boolean mayWaivePointOfNoReturn() {
+        return provisioning.keepOldData().isPresent()
+                && clients.quiet().filter(quiet -> quiet.toDays() >= 1).isPresent();
     }
 
     public MigrationTarget withDatacenters(List<TargetDatacenter> newDatacenters) {

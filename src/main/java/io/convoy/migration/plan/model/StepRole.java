@@ -17,6 +17,9 @@ public enum StepRole {
     RELEASES_PRODUCERS(hasId("start-producers|switch-producers")),
     /** Waits for MirrorMaker to copy the existing records. Later steps of the same kind only check its lag. */
     AWAITS_FIRST_COPY(hasId("mirror-topics")),
+    CONFIRMS_NEW_BROKERS(hasId("confirm-new-brokers")),
+    /** Asks for a move whose result the servers show. A stop is not among them, because an idle client looks like a stopped one. */
+    MOVES_CLIENTS_VISIBLY(hasId("cutover")),
     RETIRES_CONTROLLERS(hasId("retire-controllers-.*")),
     IN_CUTOVER(step -> isCutoverPhase(step.phase())),
     IN_RETIREMENT(hasPhase(StepRole.RETIREMENT_PHASE)),

@@ -1,0 +1,70 @@
+package io.convoy.migration.plan.model;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.MigrationTarget;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Tells what a cluster's gates wait for when nothing is wrong. The runner and the forecast share these rules.
+ *
+ * @param waivesNewBrokers whether the approval confirms that clients can use the new brokers
+ * @param waivesPointOfNoReturn whether the approval confirms the point of no return, and observed cutovers need no answer
+ */
+public record GateWaits(boolean waivesNewBrokers, boolean waivesPointOfNoReturn) {
+
+    public static final GateWaits WITHOUT_WAIVERS = new GateWaits(false, false);
+
+    /** A question is asked ahead of its step only if that saves at least this time. */
+    public static final Duration SHORTEST_LEAD = Duration.ofHours(1);
+
+    /** What a step needs from people. */
+    public enum Wait {
+        NONE,
+        /** The owners must move their clients, which Convoy observes. That takes their time, but no answer. */
+        CLIENTS,
+        ANSWER
+    }
+
+    public static GateWaits of(Cluster cluster) {
+        return cluster.target()
+                .map(target -> new GateWaits(
+                        target.waivers().containsKey(MigrationTarget.NEW_BROKERS_WAIVER),
+                        target.waivers().containsKey(MigrationTarget.POINT_OF_NO_RETURN_WAIVER)
+                                && target.mayWaivePointOfNoReturn()))
+                .orElse(WITHOUT_WAIVERS);
+    }
+
+    /** Classifies a forward step. No waiver applies to a rollback. */
+    public Wait classify(PlannedStep step) {
+        if (!step.apply().waitsForOperator()) {
+            return Wait.NONE;
+        }
+        if (step.apply() instanceof GeneralStep.PointOfNoReturn) {
+            return waivesPointOfNoReturn ? Wait.NONE : Wait.ANSWER;
+        }
+        if (StepRole.CONFIRMS_NEW_BROKERS.matches(step)) {
+            return waivesNewBrokers ? Wait.NONE : Wait.ANSWER;
+        }
+        return waivesPointOfNoReturn && StepRole.MOVES_CLIENTS_VISIBLY.matches(step) ? Wait.CLIENTS : Wait.ANSWER;
+    }
+
+    /**
+     * Returns the index of the earlier step at whose start a gate's question is asked, so that the wait for its answer
+     * overlaps the steps between them. A point of no return is asked once the last clients have moved.
+     */
+    public static OptionalInt findEarlyStart(List<PlannedStep> steps, int gate) {
+        if (!(steps.get(gate).apply() instanceof GeneralStep.PointOfNoReturn)) {
+            return OptionalInt.empty();
+        }
+        Duration lead = Duration.ZERO;
+        for (int index = gate - 1; index >= 0; index--) {
+            if (ClientGate.ofStep(steps.get(index)).isPresent()) {
+                return lead.compareTo(SHORTEST_LEAD) < 0 ? OptionalInt.empty() : OptionalInt.of(index + 1);
+            }
+            lead = lead.plus(steps.get(index).expected());
+        }
+        return OptionalInt.empty();
+    }
+}
