@@ -6,6 +6,7 @@ import io.convoy.migration.execution.condition.MonitorCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.condition.ScheduleCode;
+import io.convoy.migration.execution.latency.LatencyTrend;
 import io.convoy.migration.execution.notes.LostServers;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;

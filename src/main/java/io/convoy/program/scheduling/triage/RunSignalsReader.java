@@ -5,6 +5,7 @@ import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.drift.ReportedDrift;
 import io.convoy.migration.execution.latency.LatencyStore;
+import io.convoy.migration.execution.latency.LatencyTrend;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;

@@ -9,6 +9,7 @@ import io.convoy.migration.execution.applications.ClientConditions;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.latency.LatencyStore.LatencySample;
+import io.convoy.migration.execution.latency.LatencyTrend;
 import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RunNotes;

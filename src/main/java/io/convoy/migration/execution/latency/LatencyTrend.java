@@ -1,4 +1,4 @@
-package io.convoy.program.scheduling.triage;
+package io.convoy.migration.execution.latency;
 
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.MonitorCode;
@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** A recent sample of the clients' requests, and the run's first one. */
-record LatencyTrend(ClientLatency first, ClientLatency recent) {
+public record LatencyTrend(ClientLatency first, ClientLatency recent) {
 
     private static final Duration MAX_SAMPLE_AGE = Duration.ofMinutes(5);
 
@@ -19,12 +19,13 @@ record LatencyTrend(ClientLatency first, ClientLatency recent) {
 
     private static final Duration MIN_SLOW_P99 = Duration.ofMillis(50);
 
-    static Optional<LatencyTrend> of(Optional<LatencySample> first, Optional<LatencySample> latest, Instant now) {
+    public static Optional<LatencyTrend> of(
+            Optional<LatencySample> first, Optional<LatencySample> latest, Instant now) {
         return latest.filter(sample -> now.isBefore(sample.at().plus(MAX_SAMPLE_AGE)))
                 .map(sample -> new LatencyTrend(first.orElse(sample).latency(), sample.latency()));
     }
 
-    Optional<Condition> findCondition() {
+    public Optional<Condition> findCondition() {
         double failedShare = Math.min(1, recent.failures() / recent.requests());
         if (failedShare >= MIN_FAILED_SHARE) {
             return Optional.of(MonitorCode.REQUESTS_FAILING
@@ -38,7 +39,7 @@ record LatencyTrend(ClientLatency first, ClientLatency recent) {
                 : Optional.empty();
     }
 
-    String describe() {
+    public String describe() {
         return String.format(
                 Locale.ROOT,
                 "The nodes serve %.0f requests a second with a p99 of %d ms, against %.0f and %d ms at the start.",
