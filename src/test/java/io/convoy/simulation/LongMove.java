@@ -14,6 +14,7 @@ import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.schema.permits.InMemorySchemaTables;
@@ -21,9 +22,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -43,6 +46,7 @@ public final class LongMove {
     private static final Duration ANSWER_DELAY_IN_DOWNTIME = Duration.ofMinutes(1);
 
     private static final Duration LONGEST_SKIP_FOR_PEOPLE = Duration.ofMinutes(30);
+    private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final Duration SHORTEST_STALL = Duration.ofMinutes(5);
     private static final Duration REVIEW_INTERVAL = Duration.ofMinutes(20);
     private static final Duration LONGEST_OBJECTION = Duration.ofDays(3);
@@ -67,6 +71,10 @@ public final class LongMove {
     private Optional<Instant> stoppedAt = Optional.empty();
     private Duration longestDowntime = Duration.ZERO;
     private @Nullable Question question;
+    private boolean hasAnsweredEarly;
+
+    /** The gates whose clients have moved, and whose answer is left to Convoy's observation. */
+    private final Set<StepId> leftToConvoy = new HashSet<>();
 
     /** The latest poll's message without its figures. When it changes, the step is not idle. */
     private String activity = "";
@@ -128,6 +136,23 @@ public final class LongMove {
         convoy.wakeUp();
     }
 
+    /** Makes the operator answer the point of no return when it is asked ahead of its step. */
+    public void answerEarlyQuestions() {
+        VirtualTime.every(REVIEW_INTERVAL, () -> convoy.get(RunService.class)
+                .findEarlyQuestion(tables.current())
+                .filter(early -> convoy.isUp() && since(early.since()).compareTo(answerDelay) >= 0)
+                .ifPresent(early -> convoy.submit(() -> {
+                    convoy.get(Trace.class).record("the operator answers early: " + early.describe());
+                    convoy.get(RunService.class)
+                            .confirmStep(id, new StepId(early.step()), "done", SimulatedConvoy.OPERATOR);
+                    hasAnsweredEarly = true;
+                })));
+    }
+
+    public boolean hasAnsweredEarly() {
+        return hasAnsweredEarly;
+    }
+
     public SimulatedConvoy convoy() {
         return convoy;
     }
@@ -184,6 +209,9 @@ public final class LongMove {
         // An amendment may edit a step that has begun, whose time and estimate must still count once.
         PlannedStep current = position.plan().steps().get(position.step());
         PlannedStep step = firstVersions.computeIfAbsent(current.id(), key -> current);
+        if (hasAnsweredEarly || GateWaits.of(world.cluster()).waivesPointOfNoReturn()) {
+            convoy.checkNetworkForPointOfNoReturn();
+        }
         Optional<Attempt> attempt = convoy.poll();
         world.assertSafe(position);
         observer.accept(attempt);
@@ -253,6 +281,9 @@ public final class LongMove {
         if (stoppedAt.isPresent()) {
             return ANSWER_DELAY_IN_DOWNTIME;
         }
+        if (leftToConvoy.contains(step.id())) {
+            return PATIENCE;
+        }
         return step.apply().waitsForOperator()
                 ? max(
                         ANSWER_DELAY_IN_DOWNTIME,
@@ -264,12 +295,21 @@ public final class LongMove {
         question = null;
         changedAt = VirtualTime.now();
         Position position = convoy.position();
-        convoy.get(Trace.class).record("the operator answers " + step.id());
+        boolean isLeftToConvoy = position.direction() == RunState.Direction.FORWARD
+                && GateWaits.of(world.cluster()).classify(step) == GateWaits.Wait.CLIENTS
+                && leftToConvoy.add(step.id());
+        convoy.get(Trace.class).record((isLeftToConvoy ? "the owners follow " : "the operator answers ") + step.id());
         boolean isReturn = isAskedToReturnClients();
         world.act(isReturn ? new Position(position.plan(), position.step(), RunState.Direction.BACK) : position);
-        if (isGate(step)) {
-            convoy.submit(
-                    () -> convoy.get(RunService.class).confirmStep(id, step.id(), "done", SimulatedConvoy.OPERATOR));
+        if (isGate(step) && !isLeftToConvoy) {
+            StepId name = convoy.get(RunService.class)
+                    .listSteps(tables.current())
+                    .get(position.step())
+                    .rules()
+                    .requiredName()
+                    .map(StepId::new)
+                    .orElse(step.id());
+            convoy.submit(() -> convoy.get(RunService.class).confirmStep(id, name, "done", SimulatedConvoy.OPERATOR));
         }
         tables.wakeUp(id);
         ClientDowntime.findAt(position.plan().steps(), position.step()).ifPresent(downtime -> {

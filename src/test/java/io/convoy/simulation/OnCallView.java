@@ -2,10 +2,8 @@ package io.convoy.simulation;
 
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.notes.Incident;
-import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.store.NoteStore;
-import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.program.scheduling.state.MigrationStatusService;
 import io.convoy.program.scheduling.today.ActionItem;
 import io.convoy.program.scheduling.today.RunItems;
@@ -34,16 +32,7 @@ public final class OnCallView {
     }
 
     public void checkNetwork() {
-        Position position = convoy.position();
-        GeneralStep.JoinNetworks.findIn(position.plan())
-                .ifPresent(network -> convoy.tables.withSeparateNotes(
-                        monitorNotes,
-                        () -> StandIns.call(
-                                beans.get(beans.findType("NetworkMonitor")),
-                                "checkRun",
-                                convoy.id(),
-                                position,
-                                network)));
+        convoy.tables.withSeparateNotes(monitorNotes, convoy::checkNetwork);
     }
 
     public Optional<RunSignals> readSignals() {

@@ -8,6 +8,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.lease.LeaseKind;
 import io.convoy.migration.execution.lease.LeaseReconciler;
 import io.convoy.migration.execution.notes.FreezeCycle;
+import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Attempt;
@@ -20,6 +21,7 @@ import io.convoy.migration.execution.runner.Runner;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.triggers.FiredTrigger;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.schema.freeze.FreezeReconciler;
 import io.convoy.program.rules.admission.Hold;
 import io.convoy.program.rules.admission.HoldScope;
@@ -122,6 +124,21 @@ public final class SimulatedConvoy {
                         .findFirst();
         isBeingPolled = stored.isPresent();
         return stored;
+    }
+
+    /** The server checks the network every ten seconds. The simulation does so at this gate, and until a fault found there has ended. */
+    void checkNetworkForPointOfNoReturn() {
+        if (position().currentSteps(GeneralStep.PointOfNoReturn.class).findAny().isPresent()
+                || !NetworkStatus.listConfirmed(get(NoteStore.class).open(id())).isEmpty()) {
+            execute(this::checkNetwork);
+        }
+    }
+
+    void checkNetwork() {
+        Position position = position();
+        GeneralStep.JoinNetworks.findIn(position.plan())
+                .ifPresent(network ->
+                        StandIns.call(get(beans.findType("NetworkMonitor")), "checkRun", id(), position, network));
     }
 
     /** Ends the omission of idle polls and checks, because something has happened that the server would soon see. */

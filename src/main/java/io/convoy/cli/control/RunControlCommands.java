@@ -145,6 +145,11 @@ final class RunControlCommands {
                     "No rollback is possible after this step. To say yes, name it: convoy answer "
                             + run.summary().cluster() + " " + step.id());
         }
+        if (step.answerAs().isPresent()) {
+            throw new IllegalStateException(
+                    "An earlier gate has passed without an answer, and the run now asks another question. Read it with convoy explain. To say yes, name it: convoy answer "
+                            + run.summary().cluster() + " " + step.answerAs().get());
+        }
         return step.id();
     }
 

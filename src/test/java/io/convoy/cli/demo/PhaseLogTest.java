@@ -58,6 +58,7 @@ class PhaseLogTest {
                 Duration.ZERO,
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

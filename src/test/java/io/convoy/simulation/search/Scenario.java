@@ -26,7 +26,7 @@ record Scenario(Strategy strategy, long seed, Chosen options, List<Event> events
     }
 
     static List<Choice> listOptions(Strategy strategy) {
-        return Stream.concat(Stream.of(WINDOW, ANSWER_DELAY), strategy.listOptions().stream())
+        return Stream.concat(Stream.of(WINDOW, ANSWER_DELAY, GateOptions.GATES), strategy.listOptions().stream())
                 .toList();
     }
 

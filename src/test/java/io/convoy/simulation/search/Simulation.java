@@ -55,6 +55,7 @@ final class Simulation {
     private final OnCallOperator operator;
     private final Trace trace;
     private final OnCallInvariants onCall;
+    private final UnattendedGateInvariants gates;
     private final Set<String> reachedSteps = new HashSet<>();
     private String step = "";
     private Instant steppedAt = VirtualTime.now();
@@ -76,6 +77,10 @@ final class Simulation {
         this.operator = new OnCallOperator(convoy, world);
         this.trace = convoy.get(Trace.class);
         this.onCall = new OnCallInvariants(world, convoy);
+        this.gates = new UnattendedGateInvariants(world, move);
+        if (GateOptions.hasLongQuietTime(options)) {
+            move.answerEarlyQuestions();
+        }
     }
 
     static Result run(Scenario scenario) {
@@ -131,6 +136,7 @@ final class Simulation {
                         + convoy.state().reason());
                 world.checkInvariants(convoy.isUp());
                 onCall.observe();
+                attempt.ifPresent(polled -> gates.observe(position, polled));
             });
             if (!convoy.state().isFinal() && position.isSameAs(convoy.position())) {
                 checkProgress(polls);

@@ -50,6 +50,9 @@ public interface World extends LongMoveWorld {
     /** Lists what harms clients or data now. It is called after every poll and fault. */
     Stream<Harm> listHarms();
 
+    /** Lists the clients that the servers have shown, and that should work on the new side at the point of no return, but do not. */
+    List<String> listUnmovedClients();
+
     /** Checks what must hold once the run has ended and its leases have had time to be restored. */
     void checkEnd(RunState end);
 

@@ -220,6 +220,10 @@ record ClientActivityLog(
         return isWaived ? withoutAlert() : this;
     }
 
+    boolean isTruncated() {
+        return clients.size() >= MAX_CLIENTS;
+    }
+
     ClientActivityLog withoutAlert() {
         return new ClientActivityLog(begun, latest, requests, clients, lastRequest, Optional.empty(), compared, gaps);
     }

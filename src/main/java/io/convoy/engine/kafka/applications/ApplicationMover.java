@@ -15,6 +15,7 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.plan.model.ClientGate.Action;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -279,6 +280,10 @@ final class ApplicationMover {
     private void awaitStart() {
         boolean isStarted = askToStart().isPresent();
         Optional<ApplicationProgress> progress = observeProgress(isStarted);
+        if (!isStarted && needsNoAnswer(progress)) {
+            dialogue.answerByObservation();
+            isStarted = askToStart().isPresent();
+        }
         if (isStarted
                 && passes(checks().checkArrival(), dialogue::observe)
                 && passes(moveOffsets(), dialogue::observe)
@@ -286,6 +291,14 @@ final class ApplicationMover {
             poll.store(move().enter(Stage.PROVEN, now));
             reportArrival(progress);
         }
+    }
+
+    private boolean needsNoAnswer(Optional<ApplicationProgress> progress) {
+        return GateWaits.of(poll.context().cluster()).waivesPointOfNoReturn()
+                && !poll.hasWebhook(application)
+                && progress.isPresent()
+                && new ArrivalReport(checks(), progress).isProof()
+                && checks().checkArrival().isEmpty();
     }
 
     private boolean passesProgress(ApplicationProgress progress) {

@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.twoclusters.ClientQuietTime;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.inventory.applications.ApplicationCatalog;
 import io.convoy.migration.execution.applications.ApplicationCutover;
+import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -15,6 +16,7 @@ import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import jakarta.inject.Inject;
@@ -146,7 +148,8 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 .raise(step.destination(), context, POLL_INTERVAL)
                 .or(() -> poll.incompleteCopies().awaitRepetition(step.destination(), POLL_INTERVAL));
         boolean mayEndEarly = context.confirmation().isPresent()
-                || poll.graph().applications().stream().allMatch(ApplicationUse::isWriter);
+                || poll.graph().applications().stream()
+                        .allMatch(application -> application.isWriter() || needsNoAnswer(application, context));
         CutoverSummary summary = new CutoverSummary(poll, movers);
         // The point of no return may come next, and would rule out a rollback.
         if (poll.findGateClosure().isEmpty() && poll.incompleteCopies().isEmpty()) {
@@ -167,6 +170,11 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 ? FastPolls.chooseDelay(context.now(), clock.instant(), listWriterStops(poll))
                 : POLL_INTERVAL;
         return summary.describeWait(incomplete, step.scope() == Scope.READERS && !mayEndEarly, interval);
+    }
+
+    private static boolean needsNoAnswer(ApplicationUse reader, StepContext context) {
+        return GateWaits.of(context.cluster()).waivesPointOfNoReturn()
+                && ApplicationCutover.of(context, reader.name()).status().state() == ApplicationStatus.State.PROVEN;
     }
 
     private static Optional<Outcome> findUnreadRecords(CutoverPoll poll) {

@@ -101,6 +101,13 @@ final class ProgressReader {
                 .toList();
     }
 
+    /** Adds this poll's reading to topics whose producers need not have moved yet. */
+    List<TopicProgress> observeTopics(List<TopicProgress> known) {
+        return known.stream()
+                .map(topic -> observeTopic(topic, false, Duration.ZERO))
+                .toList();
+    }
+
     private SourcePaces loadSourcePaces() {
         if (sourcePaces == null) {
             sourcePaces = SourcePaces.load(context);

@@ -11,6 +11,7 @@ import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,19 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, Set<String> waivedCli
                 && isQuietTimeOver();
     }
 
+    /** Returns whether a complete reading shows no client from before the cutover. */
+    private boolean isQuiet() {
+        return listNotRestarted().isEmpty() && watch.listFailures().isEmpty();
+    }
+
+    boolean hasOnlyTimeLeft() {
+        return listNotRestarted().isEmpty() && watch.requestFailures().isEmpty() && !isQuietTimeOver();
+    }
+
+    boolean hasBeenQuiet() {
+        return isQuiet() && isQuietTimeOver();
+    }
+
     private boolean isQuietTimeOver() {
         return watch.quietDuration().compareTo(step.quiet()) >= 0;
     }
@@ -36,12 +50,10 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, Set<String> waivedCli
         if (!notRestarted.isEmpty()) {
             return askForRestarts(notRestarted, context, checkAgainAfter);
         }
-        if (watch.requestFailures().isEmpty() && !isQuietTimeOver()) {
-            return Outcome.waiting(
-                    "No client from before the cutover was seen for "
-                            + watch.quietDuration().toSeconds() + " of "
-                            + step.quiet().toSeconds() + " s" + describeUnknown(),
-                    checkAgainAfter);
+        // With the waiver, the answer does not end the quiet time, so an incomplete reading can ask at once.
+        boolean asksAtOnce = GateWaits.of(context.cluster()).waivesPointOfNoReturn() && !isQuiet();
+        if (hasOnlyTimeLeft() && !asksAtOnce) {
+            return toQuietWait(checkAgainAfter);
         }
         return new Outcome.NeedsOperator(
                 RunCode.CLIENTS_REMAIN,
@@ -49,6 +61,14 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, Set<String> waivedCli
                         + ". Check the clients' bootstrap.servers, then answer this step"),
                 OperatorRequest.ofConfirmation(
                         "Check the clients", "Do all clients have the new bootstrap servers?", List.of()),
+                checkAgainAfter);
+    }
+
+    Outcome toQuietWait(Duration checkAgainAfter) {
+        return Outcome.waiting(
+                "No client from before the cutover was seen for "
+                        + watch.quietDuration().toSeconds() + " of "
+                        + step.quiet().toSeconds() + " s" + describeUnknown(),
                 checkAgainAfter);
     }
 
@@ -79,6 +99,12 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, Set<String> waivedCli
     }
 
     Outcome toObservedCompletion() {
+        if (!isComplete()) {
+            return Outcome.done(
+                    "No client from before the cutover had been seen for "
+                            + watch.quietDuration().toSeconds() + " s" + describeUnknown(),
+                    "The point of no return asks about these clients");
+        }
         String waiverSuffix = waivedClients.isEmpty() ? "" : ", except for waived clients";
         return Outcome.done(
                 "No request of a client was seen at the "

@@ -10,9 +10,11 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.leaders.LeaderTrials;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -36,6 +38,9 @@ import java.util.Set;
  * </ol>
  *
  * <p>An operator can complete the step by confirming it. Either way, every group that had members before the leaders moved must have some again, or be waived.
+ *
+ * <p>With {@code gate:point-of-no-return}, no answer shortens the quiet time, on which that waiver relies. Clients that fail
+ * only the last two conditions are then left to the point of no return, so that a person is asked about them once.
  */
 @Singleton
 public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
@@ -48,7 +53,11 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
     private static final int PRODUCER_PAUSES_PER_QUIET_TIME = 3;
     private static final int POLLS_PER_QUIET_TIME = 10;
 
+    private static final NoteKey<AnswerTime> ANSWER_TIME = new NoteKey<>("kafka-clients/answer-time", AnswerTime.class);
+
     private final ClientSampler sampler;
+
+    record AnswerTime(Instant at) {}
 
     @Inject
     public LeaveClientsHandler(KafkaConnections connections, BrokerMetricsReader metricsReader) {
@@ -64,8 +73,14 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
         Set<String> waivedClients = ClientNames.listWaived(context);
         ClientWatch watch = observeClients(step, context);
         CutoverStatus status = new CutoverStatus(step, watch, waivedClients);
-        if (context.confirmation().isEmpty() && !status.isComplete()) {
+        boolean isWaived = GateWaits.of(context.cluster()).waivesPointOfNoReturn();
+        boolean isObserved =
+                isWaived ? status.hasBeenQuiet() : context.confirmation().isEmpty() && status.isComplete();
+        if (!isObserved && context.confirmation().isEmpty()) {
             return status.toWaitingOutcome(context, pollInterval(step));
+        }
+        if (!isObserved && isWaived && (isWithinQuietTimeOfAnswer(step, context) || status.hasOnlyTimeLeft())) {
+            return status.toQuietWait(pollInterval(step));
         }
         Optional<Outcome> vanished = StepObjections.raise(
                 KafkaCode.GROUPS_VANISHED,
@@ -79,11 +94,17 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
         }
         context.notes().putMeasurement("clients/cutover", ClientMeasurements.ofCutover(watch, waivedClients));
         context.notes().putMeasurement("clients/restarts", ClientMeasurements.ofRestarts(watch));
-        if (context.confirmation().isEmpty()) {
+        if (isObserved) {
             return status.toObservedCompletion();
         }
         ClientConfirmation.saveTo(context.notes(), watch);
-        return status.toConfirmedCompletion(context.confirmation().get());
+        return status.toConfirmedCompletion(context.confirmation().orElseThrow());
+    }
+
+    private static boolean isWithinQuietTimeOfAnswer(LeaveClients step, StepContext context) {
+        AnswerTime answer = context.notes().find(ANSWER_TIME).orElse(new AnswerTime(context.now()));
+        context.notes().put(ANSWER_TIME, answer);
+        return context.now().isBefore(answer.at().plus(step.quiet()));
     }
 
     /** Samples the clients, and stores in the run's notes what is known about them since the first sample. */

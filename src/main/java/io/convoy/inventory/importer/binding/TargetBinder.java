@@ -72,7 +72,7 @@ final class TargetBinder {
     private static final List<String> KEYSPACE_KEYS = List.of("name", "replicas", "compare", "first");
     private static final List<String> WAIVER_KEYS = List.of("name", "reason");
     private static final Pattern WAIVED_NAME =
-            Pattern.compile("(client|group|table|transactions):.+|gate:confirm-new-brokers");
+            Pattern.compile("(client|group|table|transactions):.+|gate:(confirm-new-brokers|point-of-no-return)");
     private static final List<String> CUTOVER_KEYS = List.of("webhook", "secret");
 
     /**
@@ -112,7 +112,7 @@ final class TargetBinder {
             Map<String, String> waivers = bindWaivers(target);
             Optional<ExistingTarget> existing = new ExistingTargetBinder(problems).bind(target, isExisting, access);
             Optional<SourcePart> part = new SourcePartBinder(problems).bind(target, kind);
-            return strategy.map(strategyName -> new MigrationTarget(
+            Optional<MigrationTarget> bound = strategy.map(strategyName -> new MigrationTarget(
                     strategyName,
                     targetDatacenters,
                     cutover,
@@ -127,6 +127,13 @@ final class TargetBinder {
                     waivers,
                     existing,
                     part));
+            if (waivers.containsKey(MigrationTarget.POINT_OF_NO_RETURN_WAIVER)
+                    && !bound.map(MigrationTarget::mayWaivePointOfNoReturn).orElse(true)) {
+                problems.add(
+                        target.findItem("waivers").orElse(item).place(),
+                        "The waiver gate:point-of-no-return needs keepOldData, and a clientsQuiet of at least 24h: set both, or remove the waiver");
+            }
+            return bound;
         });
     }
 
@@ -216,7 +223,7 @@ final class TargetBinder {
         if (!WAIVED_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     Quoted.of(name)
-                            + " cannot be waived: write client:NAME, group:NAME, table:KEYSPACE.TABLE, transactions:KEYSPACE or gate:confirm-new-brokers");
+                            + " cannot be waived: write client:NAME, group:NAME, table:KEYSPACE.TABLE, transactions:KEYSPACE, gate:confirm-new-brokers or gate:point-of-no-return");
         }
         if (waivedNames.contains(name)) {
             throw new IllegalArgumentException(Quoted.of(name) + " is waived twice: remove one");

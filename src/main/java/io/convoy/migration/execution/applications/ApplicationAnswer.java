@@ -62,6 +62,13 @@ public record ApplicationAnswer(int question, String comment, String by, Instant
                 .filter(answer -> kind == Kind.GO_BACK || answer.question == status.questionCount());
     }
 
+    /** Returns whether Convoy has answered an earlier question itself, so that the owner's answer to it may still come. */
+    public static boolean mayBeLate(RunNotes notes, ApplicationStatus status) {
+        return notes.find(Kind.DONE.toNoteKey(status.application()))
+                .filter(answer -> answer.by.equals(Actor.CONVOY.name()) && answer.question < status.questionCount())
+                .isPresent();
+    }
+
     public String describe() {
         return (comment.isEmpty() ? "Done" : comment) + " (" + by + ")";
     }

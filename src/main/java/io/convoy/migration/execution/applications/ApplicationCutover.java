@@ -196,6 +196,11 @@ public final class ApplicationCutover {
         return request.isPresent();
     }
 
+    /** Answers the open question, because Convoy sees the application working on the new side only. */
+    public void answerByObservation() {
+        answer("Seen on the new side", Actor.CONVOY.name());
+    }
+
     /** Answers the open question within a poll, on behalf of a webhook or of the operator who has confirmed the step. */
     void answer(String comment, String by) {
         if (ApplicationAnswer.submit(context.notes(), application, Kind.DONE, comment, new Actor(by), context.now())) {

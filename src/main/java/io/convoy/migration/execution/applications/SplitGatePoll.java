@@ -156,6 +156,11 @@ record SplitGatePoll(
         boolean isAnswered =
                 ask(cutover, key, describeTask(key), application.webhook().isPresent());
         Verdict verdict = reading.judge().judge(application, key.equals(BACK));
+        if (!isAnswered
+                && verdict.result() == Verdict.Result.PROVEN
+                && application.webhook().isEmpty()) {
+            isAnswered = answerByObservation(cutover, key);
+        }
         boolean isSettled = isWaived
                 || verdict.result() == Verdict.Result.PROVEN
                 || verdict.result() == Verdict.Result.UNOBSERVABLE;
@@ -208,6 +213,15 @@ record SplitGatePoll(
         return question.get().isPresent();
     }
 
+    /** Returns whether the observed arrival of the gate's clients has answered the question. */
+    private boolean answerByObservation(ApplicationCutover cutover, String key) {
+        if (!key.equals(FIRST) || context.findClientArrival().isEmpty()) {
+            return false;
+        }
+        cutover.answerByObservation();
+        return ask(cutover, key, describeTask(key), false);
+    }
+
     /** The texts are the purposes that a cluster's cutover webhook gets, so that the same automation can serve both. */
     private String describeTask(String key, String destination) {
         return switch (gate.action()) {
@@ -239,7 +253,8 @@ record SplitGatePoll(
     private void askUnclaimed(List<Application> applications, List<String> removed) {
         ApplicationCutover cutover = ApplicationCutover.of(context, Application.UNCLAIMED);
         String key = removed.isEmpty() ? FIRST : "with " + String.join(",", removed);
-        if (ask(cutover, key, describeTask(key), gate.step() instanceof GeneralStep.Webhook)) {
+        if (ask(cutover, key, describeTask(key), gate.step() instanceof GeneralStep.Webhook)
+                || answerByObservation(cutover, key)) {
             cutover.markAccepted(describeUnclaimed(applications));
         } else {
             cutover.observe(describeUnclaimed(applications));

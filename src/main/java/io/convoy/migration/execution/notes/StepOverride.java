@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.notes;
 
 import io.convoy.common.base.StepId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,10 @@ public record StepOverride(String reason, String by, boolean applied) {
      */
     public static Optional<StepOverride> find(RunNotes notes, StepId step, String direction) {
         return notes.find(noteKey(step, direction));
+    }
+
+    public static List<StepOverride> listIn(RunNotes notes) {
+        return notes.findAll(KEY);
     }
 
     public void save(RunNotes notes, StepId step, String direction) {

@@ -5,6 +5,7 @@ import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.notes.CancelledDowntime;
+import io.convoy.migration.execution.notes.ClientArrival;
 import io.convoy.migration.execution.notes.CopyHistory;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.webhook.delivery.WebhookCall;
@@ -198,6 +199,13 @@ public record StepContext(
                 windDown,
                 streams,
                 cache);
+    }
+
+    /** Returns the evidence, if this poll has seen the clients do what the gate asks, and the target lets that replace the answer. */
+    public Optional<String> findClientArrival() {
+        return direction == RunState.Direction.FORWARD
+                ? ClientArrival.findEvidence(notes, step, now)
+                : Optional.empty();
     }
 
     /** Reports what the step has left to copy, for the plot of the copy rate. */

@@ -77,6 +77,13 @@ public class ApplicationBoard {
             throw Refusal.conflict("The latest question for " + reply.application() + " is number "
                     + status.questionCount() + ". Read it, and answer again");
         }
+        if (reply.question().isEmpty()
+                && reply.kind() == ApplicationAnswer.Kind.DONE
+                && ApplicationAnswer.mayBeLate(notes, status)) {
+            throw Refusal.conflict("The previous question for " + reply.application()
+                    + " needed no answer. Read the latest one, and answer with its number: --question "
+                    + status.questionCount());
+        }
         if (reply.kind() == ApplicationAnswer.Kind.GO_BACK
                 && findInterruption(run, status).isPresent()) {
             // The request would take effect only when the gate reopens, perhaps hours later.

@@ -6,6 +6,8 @@ import io.convoy.common.base.Digest;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.gates.EarlyQuestion;
+import io.convoy.migration.execution.gates.GateAnswers;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.RollbackPolicy;
@@ -43,10 +45,17 @@ public class RunService {
     private final ConfirmationStore confirmations;
     private final RunPlanSource plans;
     private final RunCommands commands;
+    private final GateAnswers answers;
     private final Clock clock;
 
     public RunService(
-            RunStore store, ConfirmationStore confirmations, RunPlanSource plans, RunCommands commands, Clock clock) {
+            RunStore store,
+            ConfirmationStore confirmations,
+            RunPlanSource plans,
+            RunCommands commands,
+            GateAnswers answers,
+            Clock clock) {
+        this.answers = answers;
         this.store = store;
         this.confirmations = confirmations;
         this.plans = plans;
@@ -130,6 +139,11 @@ public class RunService {
                         .anyMatch(step -> step.isAsking(state.direction()));
     }
 
+    /** Returns the open question for a point of no return that the run has yet to reach. */
+    public Optional<EarlyQuestion> findEarlyQuestion(Run run) {
+        return answers.findEarlyQuestion(run);
+    }
+
     /** Returns the action that the run's current step needs from the operator, if any. */
     @Transactional
     public Optional<OperatorRequest> findRequest(Run run) {
@@ -170,12 +184,13 @@ public class RunService {
     }
 
     private RunReport createReport(Run run, ChangePlan plan) {
-        return RunReport.of(
+        RunReport report = RunReport.of(
                 run,
                 plan,
                 store.listAttempts(run.id()),
                 step -> confirmations.findAnswerTime(
                         new ConfirmationStore.GateId(run.id(), step, run.state().currentDirection())));
+        return report.withAnswerRules(current -> answers.findRules(report, plan, current));
     }
 
     /** Returns the run's planned steps, or an empty list if its plan cannot be read. */
@@ -296,9 +311,10 @@ public class RunService {
 
     /** Records an operator's confirmation for a step that waits for one or, during a rollback, for its undo step. */
     @Transactional
-    public void confirmStep(RunId id, StepId step, String comment, Actor actor) {
+    public void confirmStep(RunId id, StepId name, String comment, Actor actor) {
         Run run = requireRun(id);
         requireNotFinal(run, "confirmed");
+        StepId step = answers.resolveStep(run, name, () -> listSteps(run));
         Direction direction = run.state().currentDirection();
         Optional<Step> answerableStep =
                 direction.selectStep(requireStep(run, step)).filter(Step::acceptsConfirmation);
@@ -312,7 +328,9 @@ public class RunService {
                     + (direction == Direction.BACK ? " during the rollback" : ""));
         }
         requireNotBlockedGate(run, step, direction);
-        confirmations.confirm(new ConfirmationStore.GateId(id, step, direction), comment, actor, clock.instant());
+        if (!answers.answerEarly(run, plans.requirePlan(run), step, comment, actor)) {
+            confirmations.confirm(new ConfirmationStore.GateId(id, step, direction), comment, actor, clock.instant());
+        }
         commands.recordConfirmation(run, step, comment, actor);
     }
 

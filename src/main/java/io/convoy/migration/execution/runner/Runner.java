@@ -6,6 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.gates.UnattendedGates;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
@@ -63,6 +64,7 @@ public class Runner {
     private final StepHandlerRegistry handlers;
     private final List<StepPrelude> preludes;
     private final ClientGates gates;
+    private final UnattendedGates unattendedGates;
     private final List<HandlerDecorator> decorators;
     private final DeletionGuards guards;
     private final RunWatchers watchers;
@@ -79,6 +81,7 @@ public class Runner {
             StepHandlerRegistry handlers,
             @All List<StepPrelude> preludes,
             ClientGates gates,
+            UnattendedGates unattendedGates,
             @All List<HandlerDecorator> decorators,
             DeletionGuards guards,
             RunWatchers watchers,
@@ -89,6 +92,7 @@ public class Runner {
         this.handlers = handlers;
         this.preludes = OrderedCheck.sort(preludes);
         this.gates = gates;
+        this.unattendedGates = unattendedGates;
         this.decorators = decorators;
         this.guards = guards;
         this.watchers = watchers;
@@ -177,7 +181,8 @@ public class Runner {
                             .filter(DowntimeCancellation::isReturning)
                             .map(found -> returnClients(found, gatedContext))
                             .orElseGet(() -> checkAndAdvance(claimedStep, position, gatedContext)));
-            return new PollResult(outcome, watchers.watch(position, context));
+            Optional<WatcherFindings> findings = watchers.watch(position, context);
+            return new PollResult(unattendedGates.review(outcome, findings, position, context), findings);
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
                 throw e;
@@ -240,6 +245,7 @@ public class Runner {
     }
 
     private Outcome advanceStep(ClaimedStep claimedStep, Position position, StepContext context) {
+        unattendedGates.observeClients(position, context);
         return claimedStep
                 .override()
                 .map(override -> applyOverride(override, claimedStep))

@@ -27,9 +27,11 @@ class GateHandler implements StatelessHandler<GeneralStep.Gate> {
                 .map(GateBriefing::lines)
                 .orElse(List.of());
         // The inventory decides which gates can be waived.
-        Optional<String> confirmation = context.confirmation().or(() -> Optional.of("in advance, by target.waivers")
-                .filter(any -> StepObjections.isWaived(
-                        context, "gate:" + context.step().word())));
+        Optional<String> confirmation = context.confirmation()
+                .or(() -> Optional.of("in advance, by target.waivers")
+                        .filter(any -> StepObjections.isWaived(
+                                context, "gate:" + context.step().word())))
+                .or(() -> context.findClientArrival().map("without an answer. "::concat));
         if (confirmation.isPresent()) {
             return new Outcome.Done(Stream.concat(Stream.of("Confirmed: " + confirmation.get()), briefing.stream())
                     .toList());

@@ -34,18 +34,37 @@ public record RunReport(Run run, List<StepReport> steps) {
     }
 
     /**
+     * How a step takes its answer.
+     *
+     * @param mayPassUnanswered whether the step asks only while its poll requests something
+     * @param requiredName the name that an answer must give, because it could be a late one to an earlier gate
+     */
+    public record AnswerRules(boolean mayPassUnanswered, Optional<String> requiredName) {
+        static final AnswerRules USUAL = new AnswerRules(false, Optional.empty());
+    }
+
+    /**
      * One step with its attempts, the forward attempts first.
      *
      * @param answeredAt when an operator answered the step in the run's direction; known only for the current step
      */
     public record StepReport(
-            PlannedStep planned, StepStatus status, List<Attempt> attempts, Optional<Instant> answeredAt) {
+            PlannedStep planned,
+            StepStatus status,
+            List<Attempt> attempts,
+            Optional<Instant> answeredAt,
+            AnswerRules rules) {
         public StepReport {
             attempts = List.copyOf(attempts);
         }
 
         public StepReport(PlannedStep planned, StepStatus status, List<Attempt> attempts) {
             this(planned, status, attempts, Optional.empty());
+        }
+
+        public StepReport(
+                PlannedStep planned, StepStatus status, List<Attempt> attempts, Optional<Instant> answeredAt) {
+            this(planned, status, attempts, answeredAt, AnswerRules.USUAL);
         }
 
         /**
@@ -96,12 +115,19 @@ public record RunReport(Run run, List<StepReport> steps) {
          */
         public boolean isAsking(Direction direction) {
             return answeredAt.isEmpty()
+                    && (!rules.mayPassUnanswered() || hasRequest())
                     && !(direction == Direction.FORWARD && ClientDowntime.areClientsReturning(attempts))
                     && direction
                             .selectStep(planned)
                             .filter(Step::waitsForOperator)
                             .isPresent()
                     && (direction.selectClientGate(planned).isEmpty() || isGateOpen(direction));
+        }
+
+        private boolean hasRequest() {
+            return attempts.stream()
+                    .anyMatch(attempt -> attempt.isOpen()
+                            && attempt.progress().flatMap(Progress::request).isPresent());
         }
 
         private boolean isGateOpen(Direction direction) {
@@ -147,6 +173,27 @@ public record RunReport(Run run, List<StepReport> steps) {
         return new RunReport(run, steps);
     }
 
+    /** Returns a copy whose current step has its rules, if it may ask. */
+    public RunReport withAnswerRules(Function<PlannedStep, AnswerRules> rules) {
+        if (!(run.state() instanceof Active state) || state.step() >= steps.size()) {
+            return this;
+        }
+        StepReport current = steps.get(state.step());
+        if (!mayHaveAsked(run, current.planned, current.attempts)) {
+            return this;
+        }
+        List<StepReport> all = new ArrayList<>(steps);
+        all.set(
+                state.step(),
+                new StepReport(
+                        current.planned,
+                        current.status,
+                        current.attempts,
+                        current.answeredAt,
+                        rules.apply(current.planned)));
+        return new RunReport(run, all);
+    }
+
     /** Returns a copy with redacted notes, and without progress that needs redaction. Earlier releases copied holds into both. */
     public RunReport redact(UnaryOperator<String> redactor) {
         return new RunReport(
@@ -158,7 +205,8 @@ public record RunReport(Run run, List<StepReport> steps) {
                                 step.attempts.stream()
                                         .map(attempt -> redactAttempt(attempt, redactor))
                                         .toList(),
-                                step.answeredAt))
+                                step.answeredAt,
+                                step.rules))
                         .toList());
     }
 

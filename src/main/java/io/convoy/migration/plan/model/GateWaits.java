@@ -38,7 +38,7 @@ public record GateWaits(boolean waivesNewBrokers, boolean waivesPointOfNoReturn)
 
     /** Classifies a forward step. No waiver applies to a rollback. */
     public Wait classify(PlannedStep step) {
-        if (!step.apply().waitsForOperator()) {
+        if (!step.apply().waitsForOperator() || step.apply() instanceof TwoClusterStep.AwaitWrites) {
             return Wait.NONE;
         }
         if (step.apply() instanceof GeneralStep.PointOfNoReturn) {

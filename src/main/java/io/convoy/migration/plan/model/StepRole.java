@@ -19,7 +19,8 @@ public enum StepRole {
     AWAITS_FIRST_COPY(hasId("mirror-topics")),
     CONFIRMS_NEW_BROKERS(hasId("confirm-new-brokers")),
     /** Asks for a move whose result the servers show. A stop is not among them, because an idle client looks like a stopped one. */
-    MOVES_CLIENTS_VISIBLY(hasId("cutover")),
+    MOVES_CLIENTS_VISIBLY(
+            hasId("(cutover|start-clients)(-\\d+)?|start-consumers|consumers-read-both|switch-producers")),
     RETIRES_CONTROLLERS(hasId("retire-controllers-.*")),
     IN_CUTOVER(step -> isCutoverPhase(step.phase())),
     IN_RETIREMENT(hasPhase(StepRole.RETIREMENT_PHASE)),

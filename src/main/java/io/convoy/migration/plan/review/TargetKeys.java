@@ -189,7 +189,10 @@ public final class TargetKeys implements PlanCheck {
                                     + " access as the cluster's own after the move.",
                             "Use the strategy " + K8SSANDRA + ", or remove target.access."),
             waiver("client").used(ALWAYS, CASSANDRA, K8SSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER),
-            waiver("gate").used(ALWAYS, SHARED),
+            gateWaiver(MigrationTarget.NEW_BROKERS_WAIVER).used(ALWAYS, SHARED),
+            gateWaiver(MigrationTarget.POINT_OF_NO_RETURN_WAIVER)
+                    .used(ALWAYS, K8SSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER)
+                    .used(IF_REPLACING, CASSANDRA),
             waiver("group").used(ALWAYS, DRAIN_OUT, MIRROR_MAKER),
             waiver("table").used(ALWAYS, CASSANDRA, K8SSANDRA),
             waiver("transactions").used(ALWAYS, K8SSANDRA).used(IF_REPLACING, CASSANDRA));
@@ -242,6 +245,11 @@ public final class TargetKeys implements PlanCheck {
                 .otherwise(
                         "None of its checks objects to a name that starts with '" + type + ":'.",
                         "Remove these waivers, or use the names that 'convoy explain' shows during the run.");
+    }
+
+    private static TargetKey gateWaiver(String name) {
+        return TargetKey.of("waivers[" + name + "]", target -> target.waivers().containsKey(name))
+                .otherwise("It has no such gate.", REMOVE);
     }
 
     private static boolean hasNodeAddress(MigrationTarget target) {

@@ -1,6 +1,7 @@
 package io.convoy.migration.plan.review;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
 import jakarta.inject.Singleton;
@@ -17,9 +18,14 @@ final class WaivedChecks implements PlanCheck {
                 .map(waiver -> new Finding(
                         Finding.Severity.WARNING,
                         "waiver " + waiver.getKey(),
-                        "Checks do not stop the run for " + waiver.getKey() + ". The stated reason: "
-                                + waiver.getValue(),
+                        describeEffect(waiver.getKey()) + ". The stated reason: " + waiver.getValue(),
                         "If it must be checked, remove it from target.waivers and plan again."))
                 .toList();
+    }
+
+    private static String describeEffect(String name) {
+        return name.equals(MigrationTarget.POINT_OF_NO_RETURN_WAIVER)
+                ? "Your approval confirms the point of no return: after the quiet time, the run gives up its rollback without asking, unless a condition is open or a client is unproven. A cutover that Convoy observes needs no answer either"
+                : "Checks do not stop the run for " + name;
     }
 }

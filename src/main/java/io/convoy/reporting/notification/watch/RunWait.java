@@ -6,6 +6,7 @@ import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.gates.EarlyQuestion;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.OperatorRequest;
@@ -81,6 +82,11 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
                 amendment.proposal().direction(),
                 firstLine(amendment.describeWait()),
                 "");
+    }
+
+    static RunWait ofEarlyQuestion(EarlyQuestion question) {
+        String text = firstLine(question.describe());
+        return new RunWait(Need.ANSWER, new StepId(question.step()), RunState.Direction.FORWARD, text, text);
     }
 
     /** Lists the warnings that may concern clients or data, except a reboot and those that the step's own wait announces. */

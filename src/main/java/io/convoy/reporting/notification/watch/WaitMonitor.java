@@ -161,6 +161,7 @@ public class WaitMonitor {
             String key = run.id().toString();
             findWait(run, announced.containsKey(key))
                     .or(() -> Optional.ofNullable(pending.get(run.id())).map(RunWait::of))
+                    .or(() -> runs.findEarlyQuestion(run).map(RunWait::ofEarlyQuestion))
                     .ifPresent(wait -> Optional.ofNullable(announced.get(key))
                             .map(OpenWait::parse)
                             .filter(previous -> previous.equals(OpenWait.of(previous.id(), run, wait)))

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param limit the duration after which the step needs an operator's attention
  * @param progress the progress of the running attempt
  * @param evidence what Convoy observed when the step finished
+ * @param answerAs the name by which an answer must address this step, after an earlier gate has passed without its answer
  */
 public record StepView(
         String id,
@@ -34,7 +35,8 @@ public record StepView(
         Duration limit,
         Optional<Progress> progress,
         List<String> evidence,
-        List<AttemptView> attempts) {
+        List<AttemptView> attempts,
+        Optional<String> answerAs) {
 
     /**
      * One attempt at a step.
@@ -70,7 +72,8 @@ public record StepView(
                         .filter(attempt -> !attempt.isOpen())
                         .map(Attempt::notes)
                         .orElse(List.of()),
-                attempts.stream().map(StepView::of).toList());
+                attempts.stream().map(StepView::of).toList(),
+                step.rules().requiredName());
     }
 
     private static double computeElapsedSeconds(List<Attempt> attempts, Attempt latestAttempt, Instant now) {

@@ -1,5 +1,6 @@
 package io.convoy.web.console.runs;
 
+import io.convoy.migration.execution.gates.EarlyQuestion;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
@@ -128,6 +129,26 @@ record RunPageView(
             return pointOfNoReturn.statement();
         }
         return gate instanceof GeneralStep.Gate question ? question.question() : "";
+    }
+
+    /** Returns a copy that shows the question of a later step, unless the current step has its own. */
+    RunPageView withEarlyQuestion(Optional<EarlyQuestion> early) {
+        return early.filter(found -> question == null)
+                .map(found -> new GateQuestion(
+                        found.step(),
+                        "Confirm the point of no return early",
+                        found.describe(),
+                        "Until then, the run can be rolled back. Convoy asks again if a condition is open then."))
+                .map(asked -> new RunPageView(status, reason, currentStep, asked, instructions, phases, shown, actions))
+                .orElse(this);
+    }
+
+    /** Returns the name under which the form answers the question. */
+    public String answerName() {
+        String asked = question == null ? "" : question.step();
+        return currentStep != null && currentStep.step().id().equals(asked)
+                ? currentStep.step().answerAs().orElse(asked)
+                : asked;
     }
 
     public StateStyle style() {

@@ -103,7 +103,8 @@ class RunResource {
                 .map(Integer::parseInt);
         RunStatus status = contextLoader.loadStatus(report.run());
         RunPageView view = RunPageView.of(
-                report, status, permissions.redactReason(status.reason().toString()), phaseNumber, page.now());
+                        report, status, permissions.redactReason(status.reason().toString()), phaseNumber, page.now())
+                .withEarlyQuestion(runs.findEarlyQuestion(report.run()));
         List<BoardRow> board = BoardRow.listOf(applications.listRows(report.run()), applications);
         return new RunPage(
                 page.withTitle("Run of " + report.run().cluster()),

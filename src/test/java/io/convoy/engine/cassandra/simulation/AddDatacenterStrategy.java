@@ -7,6 +7,7 @@ import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Chosen;
+import io.convoy.simulation.search.GateOptions;
 import io.convoy.simulation.search.Strategy;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
@@ -171,20 +172,13 @@ public final class AddDatacenterStrategy implements Strategy {
                         join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
                                 .formatted(number, number, describeNewNodes(number, options))),
                         options.text(COMPARE))
-                + describeTargetKey(THROTTLE, options)
-                + describeTargetKey(LONGEST_FREEZE, options)
-                + describeTargetKey(KEEP_OLD_DATA, options)
-                + describeTargetKey(CLIENTS_QUIET, options));
+                + GateOptions.describeTargetKeys(options, THROTTLE, LONGEST_FREEZE, KEEP_OLD_DATA, CLIENTS_QUIET));
     }
 
     private static String describeStayingDatacenter(Chosen options) {
         return options.is(STAYING, "yes")
                 ? ", {name: %s, %s}".formatted(Server.STAYING_DATACENTER, listNodes(9, countNodes(OLD_NODES, options)))
                 : "";
-    }
-
-    private static String describeTargetKey(Choice key, Chosen options) {
-        return options.is(key, "none") ? "" : "  " + key.name() + ": " + options.text(key) + "\n";
     }
 
     private static String describeNewNodes(int datacenter, Chosen options) {

@@ -175,6 +175,14 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     }
 
     @Override
+    public List<String> listUnmovedClients() {
+        return simulated.clients.listApplications().stream()
+                .filter(application -> !application.isRunning || application.datacenter.startsWith("old"))
+                .map(application -> "the clients of " + application.datacenter)
+                .toList();
+    }
+
+    @Override
     public Stream<Harm> listHarms() {
         ServerRing servers = simulated.ring;
         List<Server> replicas = servers.members.stream()

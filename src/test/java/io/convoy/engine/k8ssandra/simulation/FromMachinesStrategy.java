@@ -14,6 +14,7 @@ import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Chosen;
+import io.convoy.simulation.search.GateOptions;
 import io.convoy.simulation.search.Strategy;
 import io.convoy.simulation.search.World;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ public final class FromMachinesStrategy implements Strategy {
                         join(datacenters, number -> "new%d: {storageClass: standard, storage: 1Ti%s}"
                                 .formatted(
                                         number, options.is(DATA_PLANES, "yes") ? ", k8sContext: plane" + number : "")))
-                + (options.is(KEEP_OLD_DATA, "none") ? "" : "  keepOldData: " + options.text(KEEP_OLD_DATA)));
+                + GateOptions.describeTargetKeys(options, KEEP_OLD_DATA));
     }
 
     @Override

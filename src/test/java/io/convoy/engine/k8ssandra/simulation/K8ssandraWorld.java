@@ -164,6 +164,11 @@ final class K8ssandraWorld implements World {
     }
 
     @Override
+    public List<String> listUnmovedClients() {
+        return cassandra.listUnmovedClients();
+    }
+
+    @Override
     public Stream<Harm> listHarms() {
         return cassandra.listHarms();
     }

@@ -11,6 +11,7 @@ import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Chosen;
+import io.convoy.simulation.search.GateOptions;
 import io.convoy.simulation.search.Strategy;
 import io.convoy.simulation.search.World;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ public final class NewClusterStrategy implements Strategy {
                                 .formatted(number, number, RACKS)),
                         describeAccess("new", options),
                         options.text(REBUILD))
-                + (options.is(KEEP_OLD_DATA, "none") ? "" : "  keepOldData: " + options.text(KEEP_OLD_DATA)));
+                + GateOptions.describeTargetKeys(options, KEEP_OLD_DATA));
     }
 
     static String describeAccess(String side, Chosen options) {

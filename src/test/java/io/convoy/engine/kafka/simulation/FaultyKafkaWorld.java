@@ -131,6 +131,19 @@ final class FaultyKafkaWorld implements World {
     }
 
     @Override
+    public List<Fault> listScriptedFaults() {
+        return List.of(Fault.of(
+                "restart-with-old-list",
+                chosen -> {
+                    List<RandomClient> one = List.of(clients.all.get(0));
+                    operator.orElseThrow().restartClients(one, false);
+                    VirtualTime.after(chosen.duration(Fault.DURATION), () -> operator.orElseThrow()
+                            .restartClients(one, true));
+                },
+                Fault.DURATION));
+    }
+
+    @Override
     public int weigh(Step step) {
         if (step instanceof KafkaStep.MovePartitions) {
             return 14;
@@ -271,6 +284,14 @@ final class FaultyKafkaWorld implements World {
     @Override
     public boolean hasBuiltInFault() {
         return clients.all.stream().anyMatch(client -> !client.reachesNewBrokers);
+    }
+
+    @Override
+    public List<String> listUnmovedClients() {
+        return clients.all.stream()
+                .filter(client -> !client.hasNewBootstrapServers && kafka.topics.containsKey(client.topic))
+                .map(client -> client.name)
+                .toList();
     }
 
     @Override

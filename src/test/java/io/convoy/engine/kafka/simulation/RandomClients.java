@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.simulation;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
@@ -46,6 +48,9 @@ final class RandomClients implements ClientState {
 
     /** Whether running clients refresh their metadata at brokers that lead nothing, as real ones may with either bootstrap list. */
     boolean asksAnyBroker;
+
+    /** Brokers list a stopped producer for {@code producer.id.expiration.ms}, which is a day. */
+    private final ListMultimap<VirtualPartition, ProducerState> stoppedProducers = ArrayListMultimap.create();
 
     private final VirtualKafka kafka;
     private final Random random;
@@ -114,6 +119,7 @@ final class RandomClients implements ClientState {
 
     /** A client begins with a request to one of its bootstrap servers. */
     void restart(RandomClient client) {
+        client.sent.forEach((partition, sent) -> stoppedProducers.put(partition, toProducerState(client, sent)));
         client.restarts++;
         client.sent.clear();
         client.backlog.clear();
@@ -245,16 +251,24 @@ final class RandomClients implements ClientState {
 
     @Override
     public List<ProducerState> listProducers(VirtualPartition partition) {
-        return all.stream()
-                .flatMap(client -> Stream.ofNullable(client.sent.get(partition))
-                        .map(sent -> new ProducerState(
-                                getProducerId(client),
-                                0,
-                                (int) sent.records() - 1,
-                                sent.lastMillis(),
-                                OptionalInt.empty(),
-                                OptionalLong.empty())))
+        return Stream.concat(
+                        stoppedProducers.get(partition).stream()
+                                .filter(state -> VirtualTime.since(Instant.ofEpochMilli(state.lastTimestamp()))
+                                                .toDays()
+                                        < 1),
+                        all.stream().flatMap(client -> Stream.ofNullable(client.sent.get(partition))
+                                .map(sent -> toProducerState(client, sent))))
                 .toList();
+    }
+
+    private ProducerState toProducerState(RandomClient client, RandomClient.Sent sent) {
+        return new ProducerState(
+                getProducerId(client),
+                0,
+                (int) sent.records() - 1,
+                sent.lastMillis(),
+                OptionalInt.empty(),
+                OptionalLong.empty());
     }
 
     @Override

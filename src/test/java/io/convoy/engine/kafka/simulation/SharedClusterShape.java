@@ -6,6 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Chosen;
+import io.convoy.simulation.search.GateOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +120,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
     }
 
     boolean hasLongQuietTime() {
-        return !options.is(CLIENTS_QUIET, "none");
+        return !options.is(CLIENTS_QUIET, "none") || GateOptions.hasLongQuietTime(options);
     }
 
     boolean rebalancesLeaders() {
@@ -147,13 +148,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                         options.text(REGION),
                         describeSite("new", 2, options.number(NEW_BROKERS)))
                 + (usesZooKeeper ? "  zookeeperServers: " + listZooKeeperServers(4) + "\n" : "")
-                + describeTargetKey(THROTTLE)
-                + describeTargetKey(KEEP_OLD_DATA)
-                + describeTargetKey(CLIENTS_QUIET));
-    }
-
-    private String describeTargetKey(Choice key) {
-        return options.is(key, "none") ? "" : "  " + key.name() + ": " + options.text(key) + "\n";
+                + GateOptions.describeTargetKeys(options, THROTTLE, KEEP_OLD_DATA, CLIENTS_QUIET));
     }
 
     private String describeMetadata() {

@@ -18,6 +18,8 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.gates.GateAnswers;
+import io.convoy.migration.execution.gates.UnattendedGates;
 import io.convoy.migration.execution.guard.BackgroundTask;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.ClientGates;
@@ -80,6 +82,7 @@ public final class RunRig {
     public final RunService runs;
     public final RunId run;
     private final AuditLog audit;
+    private final UnattendedGates unattendedGates;
     private final ParkedTriggers parked;
 
     private RunRig(Factory factory, ClusterName cluster, ChangePlan plan) {
@@ -93,7 +96,13 @@ public final class RunRig {
         ledger = new TransactionalLedger(factory.confirmations, factory.notes);
 
         runs = new RunService(
-                store, factory.confirmations, plans, new RunCommands(store, triggers, policies, clock), clock);
+                store,
+                factory.confirmations,
+                plans,
+                new RunCommands(store, triggers, policies, clock),
+                factory.answers,
+                clock);
+        unattendedGates = factory.unattendedGates;
         run = inTransaction(() -> parked.park(runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN)));
     }
 
@@ -109,6 +118,8 @@ public final class RunRig {
         private final InventoryImporter imports;
         private final AuditLog audit;
         private final ShiftedClock clock;
+        private final GateAnswers answers;
+        private final UnattendedGates unattendedGates;
         private final ParkedTriggers parked;
 
         Factory(
@@ -120,7 +131,11 @@ public final class RunRig {
                 InventoryImporter imports,
                 AuditLog audit,
                 ShiftedClock clock,
+                GateAnswers answers,
+                UnattendedGates unattendedGates,
                 ParkedTriggers parked) {
+            this.answers = answers;
+            this.unattendedGates = unattendedGates;
             this.store = store;
             this.confirmations = confirmations;
             this.notes = notes;
@@ -173,6 +188,7 @@ public final class RunRig {
                 scripts.registry(),
                 List.of(),
                 new ClientGates(proofs),
+                unattendedGates,
                 List.of(),
                 new DeletionGuards(List.of()),
                 new RunWatchers(watchers, tasks),

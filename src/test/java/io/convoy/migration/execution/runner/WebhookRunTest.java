@@ -26,6 +26,8 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.applications.ApplicationCutover;
+import io.convoy.migration.execution.gates.GateAnswers;
+import io.convoy.migration.execution.gates.UnattendedGates;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
@@ -88,6 +90,12 @@ class WebhookRunTest {
     ConfirmationStore confirmations;
 
     @Inject
+    GateAnswers gateAnswers;
+
+    @Inject
+    UnattendedGates unattendedGates;
+
+    @Inject
     NoteStore notes;
 
     @Inject
@@ -145,13 +153,15 @@ class WebhookRunTest {
                 handlers,
                 List.of(),
                 new ClientGates(List.of()),
+                unattendedGates,
                 Stream.concat(Stream.of(question), decorators.stream()).toList(),
                 new DeletionGuards(List.of()),
                 new RunWatchers(List.of()),
                 (position, context, poll) -> poll.apply(context),
                 inventory,
                 clock);
-        runs = new RunService(store, confirmations, plans, new RunCommands(store, triggers, guards, clock), clock);
+        runs = new RunService(
+                store, confirmations, plans, new RunCommands(store, triggers, guards, clock), gateAnswers, clock);
         run = QuarkusTransaction.requiringNew()
                 .call(() -> parked.park(runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN)));
     }

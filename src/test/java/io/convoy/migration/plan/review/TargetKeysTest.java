@@ -39,6 +39,7 @@ import io.convoy.migration.plan.model.CassandraStep.CheckEmptyDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
@@ -80,8 +81,10 @@ class TargetKeysTest {
             List.of(CheckEmptyDatacenter.class, LeaveClients.class, StopService.class),
             "group",
             List.of(LeaveGroups.class),
-            "gate",
+            "gate:confirm-new-brokers",
             List.of(KafkaStep.ProveReplication.class),
+            "gate:point-of-no-return",
+            List.of(GeneralStep.PointOfNoReturn.class),
             "table",
             List.of(VerifyDatacenter.class),
             "transactions",
@@ -265,7 +268,9 @@ class TargetKeysTest {
             }
             for (String waiver : trial.after().target().orElseThrow().waivers().keySet()) {
                 if (WAIVING_STEPS
-                        .getOrDefault(waiver.substring(0, waiver.indexOf(':')), List.of())
+                        .getOrDefault(
+                                waiver.startsWith("gate:") ? waiver : waiver.substring(0, waiver.indexOf(':')),
+                                List.of())
                         .contains(step.getClass())) {
                     effects.add(StepObjections.isWaived(createContext(cluster), waiver));
                 }

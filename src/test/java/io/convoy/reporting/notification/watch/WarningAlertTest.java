@@ -111,7 +111,7 @@ class WarningAlertTest {
 
     @SuppressWarnings("NullAway") // Warnings do not use the other collaborators.
     private WaitMonitor createMonitor(Run active) {
-        RunService runs = new RunService(null, null, null, null, null) {
+        RunService runs = new RunService(null, null, null, null, null, null) {
             @Override
             public List<Run> listActive() {
                 return List.of(active);

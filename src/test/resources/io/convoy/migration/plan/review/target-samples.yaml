@@ -98,7 +98,8 @@
 - {key: 'waivers[group:]', change: {waivers: [{name: 'group:reports', reason: test}]}}
 - {key: 'waivers[table:]', change: {waivers: [{name: 'table:orders.rows', reason: test}]}}
 - {key: 'waivers[transactions:]', change: {waivers: [{name: 'transactions:orders', reason: test}]}}
-- {key: 'waivers[gate:]', change: {waivers: [{name: 'gate:confirm-new-brokers', reason: test}]}}
+- {key: 'waivers[gate:point-of-no-return]', given: {keepOldData: 7d, clientsQuiet: 25h}, change: {waivers: [{name: 'gate:point-of-no-return', reason: test}]}}
+- {key: 'waivers[gate:confirm-new-brokers]', change: {waivers: [{name: 'gate:confirm-new-brokers', reason: test}]}}
 - {key: 'topics', change: {topics: {include: ['shop.*']}}}
 - {key: 'topics', change: {topics: {exclude: ['shop.*']}}}
 - {key: 'groups', change: {groups: {include: ['shop.*']}}}

@@ -5,12 +5,12 @@ import io.convoy.inventory.importer.binding.InventorySnippets;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Chosen;
+import io.convoy.simulation.search.GateOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** What the seed chooses about the clusters, the clients and the target. */
 record MoveOptions(String strategy, Chosen chosen, Setup setup) {
@@ -164,9 +164,7 @@ record MoveOptions(String strategy, Chosen chosen, Setup setup) {
         if (hasConnect()) {
             target.add("services: [{name: billing, kind: connect}]");
         }
-        Stream.of(ORDER_MATTERS, KEEP_OLD_DATA)
-                .filter(key -> !chosen.is(key, "none"))
-                .forEach(key -> target.add(key.name() + ": " + chosen.text(key)));
+        target.addAll(GateOptions.listTargetKeys(chosen, ORDER_MATTERS, KEEP_OLD_DATA));
         return InventorySnippets.readCluster(
                 ENTRY.formatted(listNodes("old", SOURCE_SUBNET), SOURCE_SUBNET, String.join(", ", target)));
     }

@@ -12,16 +12,19 @@ import io.convoy.migration.execution.runner.ApplicationBoard;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,6 +40,7 @@ final class Owners {
     private final SimulatedConvoy convoy;
     private final Random random;
     private final NavigableMap<Instant, String> dueAnswers = new TreeMap<>();
+    private final Set<String> unansweredStarts = new HashSet<>();
 
     Owners(Estate estate, Workload workload, SimulatedConvoy convoy, Random random) {
         this.estate = estate;
@@ -150,7 +154,15 @@ final class Owners {
                 workload.read(client);
             }
         }
-        reply(application, ApplicationAnswer.Kind.DONE, Optional.of(question.number()));
+        // With the waiver, an owner answers a start only if the board keeps asking.
+        boolean leavesItToConvoy = question.action() == ClientGate.Action.START
+                && GateWaits.of(convoy.entry()).waivesPointOfNoReturn()
+                && unansweredStarts.add(application + "/" + question.number());
+        if (leavesItToConvoy) {
+            convoy.wakeUp();
+        } else {
+            reply(application, ApplicationAnswer.Kind.DONE, Optional.of(question.number()));
+        }
     }
 
     private static boolean isAddressed(Client client, String application, ApplicationQuestion question) {

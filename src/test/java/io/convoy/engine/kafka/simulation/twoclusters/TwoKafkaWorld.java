@@ -265,6 +265,17 @@ final class TwoKafkaWorld implements World {
     }
 
     @Override
+    public List<String> listUnmovedClients() {
+        return estate.clients.stream()
+                .filter(client -> client.hasGroup()
+                        && client.writes.isEmpty()
+                        && client.readsFrom.contains(estate.source)
+                        && !client.readsFrom.contains(estate.destination))
+                .map(client -> client.name)
+                .toList();
+    }
+
+    @Override
     public Stream<Harm> listHarms() {
         return estate.clients.stream().flatMap(client -> new ClientHarms(estate, client).list());
     }

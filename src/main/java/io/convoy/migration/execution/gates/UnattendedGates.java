@@ -1,0 +1,207 @@
+package io.convoy.migration.execution.gates;
+
+import io.convoy.common.base.DurationText;
+import io.convoy.common.base.StepId;
+import io.convoy.common.database.DatabaseFailure;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.guard.WatcherFindings;
+import io.convoy.migration.execution.notes.ClientArrival;
+import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.Progress;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.GateWaits;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
+import io.quarkus.arc.All;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/**
+ * The part of a poll that lets gates pass while no person attends them.
+ *
+ * <ul>
+ * <li>With {@code gate:point-of-no-return}, a cutover ends when its clients are seen to have arrived.
+ * <li>The point of no return is asked ahead of its step: without the waiver always, and with it if there is a doubt.
+ * <li>The waiver or an early answer passes that gate in a poll whose guards have passed, and which leaves no doubt.
+ * </ul>
+ *
+ * <p>Neither is stored as a confirmation, so each poll decides anew.
+ */
+@Singleton
+public class UnattendedGates {
+
+    private static final Logger LOG = Logger.getLogger(UnattendedGates.class);
+    private static final NoteKey<QuietStart> QUIET_START = new NoteKey<>("gates/quiet-start", QuietStart.class);
+
+    /** Clients that have just moved need some time to show themselves. */
+    private static final Duration QUESTION_DELAY = Duration.ofMinutes(10);
+
+    private final List<ClientArrivalProbe> probes;
+    private final Doubts doubts;
+
+    record QuietStart(Instant at) {}
+
+    UnattendedGates(@All List<ClientArrivalProbe> probes, Doubts doubts) {
+        this.probes = probes;
+        this.doubts = doubts;
+    }
+
+    /** Stores the {@link ClientArrival} for the gate's handler. After a failed read, the gate simply keeps asking. */
+    public void observeClients(Position position, StepContext context) {
+        GateWaits waits = GateWaits.of(context.cluster());
+        if (waits.waivesPointOfNoReturn()) {
+            findProbe(position)
+                    .flatMap(
+                            probe -> tryRead(context, () -> probe.observe(position, context), Optional.<String>empty()))
+                    .filter(evidence ->
+                            waits.classify(position.plan().steps().get(position.step())) == GateWaits.Wait.CLIENTS)
+                    .ifPresent(evidence ->
+                            new ClientArrival(context.step().value(), context.now(), evidence).saveTo(context.notes()));
+        }
+    }
+
+    /** Returns the poll's final outcome. It is called after the watchers, whose findings it needs. */
+    public Outcome review(Outcome outcome, Optional<WatcherFindings> findings, Position position, StepContext context) {
+        if (outcome instanceof Outcome.Blocked question && question.condition().hasCode(RunCode.POINT_OF_NO_RETURN)) {
+            return findProbe(position)
+                    .map(probe -> decide(question, findings, probe, position, context))
+                    .orElse(outcome);
+        }
+        if (outcome instanceof Outcome.Waiting waiting
+                && waiting.progress().gateClosure().isEmpty()) {
+            EarlyQuestion.findGate(position).ifPresent(gate -> findProbe(position)
+                    .ifPresent(probe -> askEarly(gate, probe, position, context)));
+        }
+        return outcome;
+    }
+
+    private Outcome decide(
+            Outcome.Blocked question,
+            Optional<WatcherFindings> findings,
+            ClientArrivalProbe probe,
+            Position position,
+            StepContext context) {
+        Optional<EarlyAnswer> answer = context.notes().find(EarlyAnswer.KEY);
+        if (answer.isEmpty() && !GateWaits.of(context.cluster()).waivesPointOfNoReturn()) {
+            return question;
+        }
+
+        Optional<Instant> quietEnd = answer.isEmpty() ? findQuietEnd(position, context) : Optional.empty();
+        List<String> open = new ArrayList<>(listDoubts(context.step(), probe, position, context));
+        answer.map(EarlyAnswer::acceptedDoubts).ifPresent(open::removeAll);
+        open.addAll(doubts.listConditions(context, findings));
+        if (!open.isEmpty()) {
+            return new Outcome.Blocked(
+                    question.condition()
+                            .withText(question.reason() + " The " + (answer.isPresent() ? "early answer" : "waiver")
+                                    + " does not apply while: " + Doubts.describe(open)),
+                    question.checkAgainAfter());
+        }
+        if (quietEnd.isPresent()) {
+            return new Outcome.Waiting(
+                    Progress.unmeasured("The way back stays open until " + DurationText.formatInstant(quietEnd.get()))
+                            .withAdvancedAt(context.now()),
+                    question.checkAgainAfter(),
+                    true);
+        }
+        return answer.map(given -> Outcome.done(
+                        "Passed: " + given.comment(),
+                        "Answered early. No condition was open"
+                                + (given.acceptedDoubts().isEmpty()
+                                        ? ""
+                                        : ". The answer accepted: " + Doubts.describe(given.acceptedDoubts()))))
+                .orElseGet(() -> Outcome.done(
+                        "Passed with the plan's approval, by the waiver " + MigrationTarget.POINT_OF_NO_RETURN_WAIVER
+                                + ": "
+                                + context.cluster()
+                                        .target()
+                                        .orElseThrow()
+                                        .waivers()
+                                        .get(MigrationTarget.POINT_OF_NO_RETURN_WAIVER),
+                        "No condition was open, and every client that Convoy saw moving is proven"));
+    }
+
+    /** MirrorMaker's own quiet time follows this gate, so the moved consumers get theirs here. Returns empty once it is over. */
+    private static Optional<Instant> findQuietEnd(Position position, StepContext context) {
+        if (position.laterSteps(Step.class).noneMatch(Step::isWatch)) {
+            return Optional.empty();
+        }
+        QuietStart start = context.notes().find(QUIET_START).orElse(new QuietStart(context.now()));
+        context.notes().put(QUIET_START, start);
+        return context.cluster()
+                .target()
+                .flatMap(target -> target.clients().quiet())
+                .map(start.at()::plus)
+                .filter(context.now()::isBefore);
+    }
+
+    private static void askEarly(int index, ClientArrivalProbe probe, Position position, StepContext context) {
+        boolean isWaived = GateWaits.of(context.cluster()).waivesPointOfNoReturn();
+        boolean isDue = position.findClientGate()
+                .map(gate -> isWaived && gate.step().isWatch())
+                .orElseGet(() ->
+                        GateWaits.findEarlyStart(position.plan().steps(), index).isPresent());
+        if (!isDue) {
+            return;
+        }
+
+        PlannedStep gate = position.plan().steps().get(index);
+        List<String> found = listDoubts(gate.id(), probe, position, context);
+        Optional<EarlyQuestion> asked = context.notes().find(EarlyQuestion.KEY);
+        if (isWaived && found.isEmpty()) {
+            asked.ifPresent(question -> context.notes().remove(EarlyQuestion.KEY));
+        } else {
+            context.notes()
+                    .put(
+                            EarlyQuestion.KEY,
+                            new EarlyQuestion(
+                                    gate.id().value(),
+                                    ((GeneralStep.PointOfNoReturn) gate.apply()).statement(),
+                                    asked.map(EarlyQuestion::since)
+                                            .orElse(context.now().plus(QUESTION_DELAY)),
+                                    found));
+        }
+    }
+
+    /** Without the waiver, a person has vouched for the clients at the cutover, and the probe has not followed them. */
+    private static List<String> listDoubts(
+            StepId gate, ClientArrivalProbe probe, Position position, StepContext context) {
+        List<String> found = new ArrayList<>(Doubts.listExceptions(gate, context.notes()));
+        if (GateWaits.of(context.cluster()).waivesPointOfNoReturn()) {
+            found.addAll(tryRead(
+                    context,
+                    () -> probe.listUnproven(position, context),
+                    List.of("the clients cannot be read at step " + context.step())));
+        }
+        return found;
+    }
+
+    private Optional<ClientArrivalProbe> findProbe(Position position) {
+        return probes.stream()
+                .filter(probe -> position.direction() == RunState.Direction.FORWARD && probe.appliesTo(position))
+                .findFirst();
+    }
+
+    private static <T> T tryRead(StepContext context, Supplier<T> read, T unknown) {
+        try {
+            return read.get();
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.findIn(e).isPresent()) {
+                throw e;
+            }
+            LOG.debugf(e, "The clients of run %s could not be read", context.run());
+            return unknown;
+        }
+    }
+}
