@@ -61,6 +61,10 @@ clusters:
             - {name: us-east1-b, nodes: 4, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 4, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 4, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: payments
     kind: cassandra
     owner: {team: payments, contact: payments-oncall@example.com}
@@ -85,6 +89,10 @@ clusters:
             - {name: us-west-2a, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: us-west-2b, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: us-west-2c, nodes: 3, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: payments-history
     kind: cassandra
     tier: bronze
@@ -110,6 +118,10 @@ clusters:
             - {name: eu-west-1a, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 5, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: acme}
   - name: catalog
     kind: cassandra
@@ -175,6 +187,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 8, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 8, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 8, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: sessions
     kind: cassandra
     version: 3.11.19
@@ -200,6 +216,10 @@ clusters:
             - {name: us-east-1a, nodes: 6, nodeSize: im4gn.2xlarge}
             - {name: us-east-1b, nodes: 6, nodeSize: im4gn.2xlarge}
             - {name: us-east-1c, nodes: 6, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: sessions-history
     kind: cassandra
     version: 4.0.17
@@ -226,6 +246,10 @@ clusters:
             - {name: us-east1-b, nodes: 3, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 3, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: carts
     kind: cassandra
     environment: staging
@@ -289,6 +313,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 10, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 10, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 10, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: profiles
     kind: cassandra
     version: 4.0.17
@@ -314,6 +342,10 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-8}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-8}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: profiles-history
     kind: cassandra
     version: 5.0.6
@@ -340,6 +372,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 4, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: devices
     kind: cassandra
     version: 3.11.19
@@ -391,6 +427,10 @@ clusters:
             - {name: us-east1-b, nodes: 5, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 5, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 5, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: messages
     kind: cassandra
     owner: {team: messages, contact: messages-oncall@example.com}
@@ -428,6 +468,10 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-8}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-8}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: globex}
   - name: messages-history
     kind: cassandra
@@ -454,6 +498,10 @@ clusters:
             - {name: eu-west-1a, nodes: 8, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 8, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 8, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: search
     kind: cassandra
     version: 4.0.17
@@ -506,6 +554,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 3, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: pricing
     kind: cassandra
     version: 3.11.19
@@ -531,6 +583,10 @@ clusters:
             - {name: us-east-1a, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: us-east-1b, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: us-east-1c, nodes: 4, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: pricing-history
     kind: cassandra
     version: 4.0.17
@@ -570,6 +626,10 @@ clusters:
             - {name: eu-west-1a, nodes: 10, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 10, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 10, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: shipping
     kind: cassandra
     tier: gold
@@ -619,6 +679,10 @@ clusters:
             - {name: eu-west-1a, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 4, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: inventory
     kind: cassandra
     version: 4.0.17
@@ -644,6 +708,10 @@ clusters:
             - {name: europe-west1-b, nodes: 3, nodeSize: n2-highmem-8}
             - {name: europe-west1-c, nodes: 3, nodeSize: n2-highmem-8}
             - {name: europe-west1-d, nodes: 3, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: inventory-history
     kind: cassandra
     version: 5.0.6
@@ -670,6 +738,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 5, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: acme}
   - name: reviews
     kind: cassandra
@@ -735,6 +807,10 @@ clusters:
             - {name: us-east1-b, nodes: 8, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 8, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 8, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ads
     kind: cassandra
     environment: staging
@@ -760,6 +836,10 @@ clusters:
             - {name: us-west-2a, nodes: 6, nodeSize: im4gn.2xlarge}
             - {name: us-west-2b, nodes: 6, nodeSize: im4gn.2xlarge}
             - {name: us-west-2c, nodes: 6, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ads-history
     kind: cassandra
     tier: bronze
@@ -785,6 +865,10 @@ clusters:
             - {name: eu-west-1a, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 3, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: fraud
     kind: cassandra
     version: 4.0.17
@@ -849,6 +933,10 @@ clusters:
             - {name: us-east1-b, nodes: 10, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 10, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 10, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ledger
     kind: cassandra
     version: 3.11.19
@@ -874,6 +962,10 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ledger-history
     kind: cassandra
     version: 4.0.17
@@ -900,6 +992,10 @@ clusters:
             - {name: us-east1-b, nodes: 4, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 4, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 4, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: media
     kind: cassandra
     tier: gold
@@ -949,6 +1045,10 @@ clusters:
             - {name: eu-west-1a, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 5, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: geo
     kind: cassandra
     version: 4.0.17
@@ -987,6 +1087,10 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: globex}
   - name: geo-history
     kind: cassandra
@@ -1015,6 +1119,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 8, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 8, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 8, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: alerts
     kind: cassandra
     version: 3.11.19
@@ -1066,6 +1174,10 @@ clusters:
             - {name: us-east1-b, nodes: 3, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 3, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: tickets
     kind: cassandra
     owner: {team: tickets, contact: tickets-oncall@example.com}
@@ -1090,6 +1202,10 @@ clusters:
             - {name: us-west-2a, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: us-west-2b, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: us-west-2c, nodes: 4, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: tickets-history
     kind: cassandra
     tier: bronze
@@ -1128,6 +1244,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 10, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 10, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 10, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: rewards
     kind: cassandra
     version: 4.0.17
@@ -1179,6 +1299,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 4, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: billing
     kind: cassandra
     version: 3.11.19
@@ -1204,6 +1328,10 @@ clusters:
             - {name: us-east-1a, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: us-east-1b, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: us-east-1c, nodes: 3, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: billing-history
     kind: cassandra
     version: 4.0.17
@@ -1230,6 +1358,10 @@ clusters:
             - {name: us-east1-b, nodes: 5, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 5, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 5, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: acme}
   - name: consents
     kind: cassandra
@@ -1294,6 +1426,10 @@ clusters:
             - {name: eu-west-1a, nodes: 8, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 8, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 8, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: features
     kind: cassandra
     version: 4.0.17
@@ -1319,6 +1455,10 @@ clusters:
             - {name: europe-west1-b, nodes: 6, nodeSize: n2-highmem-8}
             - {name: europe-west1-c, nodes: 6, nodeSize: n2-highmem-8}
             - {name: europe-west1-d, nodes: 6, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: features-history
     kind: cassandra
     version: 5.0.6
@@ -1345,6 +1485,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 3, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 3, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: metering
     kind: cassandra
     version: 3.11.19
@@ -1409,6 +1553,10 @@ clusters:
             - {name: eu-west-1a, nodes: 10, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 10, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 10, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: playlists
     kind: cassandra
     owner: {team: playlists, contact: playlists-oncall@example.com}
@@ -1433,6 +1581,10 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: playlists-history
     kind: cassandra
     tier: bronze
@@ -1458,6 +1610,10 @@ clusters:
             - {name: eu-west-1a, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 4, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 4, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: matches
     kind: cassandra
     version: 4.0.17
@@ -1510,6 +1666,10 @@ clusters:
             - {name: ap-southeast-2a, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 5, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: sensors
     kind: cassandra
     version: 3.11.19
@@ -1548,6 +1708,10 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: globex}
   - name: sensors-history
     kind: cassandra
@@ -1575,6 +1739,10 @@ clusters:
             - {name: us-east1-b, nodes: 8, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 8, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 8, nodeSize: n2-highmem-8}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: telemetry
     kind: cassandra
     tier: gold
@@ -1624,6 +1792,10 @@ clusters:
             - {name: eu-west-1a, nodes: 33, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 33, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 32, nodeSize: im4gn.2xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: orders-events
     kind: kafka
     version: 3.9.2
@@ -1639,6 +1811,7 @@ clusters:
           - {name: us-east-1c, nodes: 1, nodeSize: m5.large}
     access:
       contactPoints: ['orders-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.orders.invalid:2181', 'zk2.orders.invalid:2181', 'zk3.orders.invalid:2181']
@@ -1653,6 +1826,11 @@ clusters:
             - {name: us-east-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: orders-commands
     kind: kafka
     version: 2.8.2
@@ -1669,6 +1847,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: m5.xlarge}
     access:
       contactPoints: ['orders-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.orders.invalid:2181', 'zk2.orders.invalid:2181', 'zk3.orders.invalid:2181']
@@ -1699,6 +1878,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: r5.large}
     access:
       contactPoints: ['orders-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.orders.invalid:2181', 'zk2.orders.invalid:2181', 'zk3.orders.invalid:2181']
@@ -1713,6 +1893,11 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: orders-metrics
     kind: kafka
     version: 3.9.2
@@ -1728,6 +1913,7 @@ clusters:
           - {name: us-east-1c, nodes: 3, nodeSize: m5.2xlarge}
     access:
       contactPoints: ['orders-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.orders.invalid:2181', 'zk2.orders.invalid:2181', 'zk3.orders.invalid:2181']
@@ -1742,6 +1928,11 @@ clusters:
             - {name: us-east-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: orders-logs
     kind: kafka
     version: 3.4.1
@@ -1758,6 +1949,7 @@ clusters:
           - {name: us-east-1b, nodes: 2, nodeSize: m6g.large}
     access:
       contactPoints: ['orders-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.orders-logs.invalid:2181', 'zk2.orders-logs.invalid:2181', 'zk3.orders-logs.invalid:2181']
@@ -1785,6 +1977,7 @@ clusters:
           - {name: us-east-1c, nodes: 4, nodeSize: r5.xlarge}
     access:
       contactPoints: ['orders-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -1795,6 +1988,11 @@ clusters:
             - {name: us-east-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: acme}
   - name: orders-retries
     kind: kafka
@@ -1811,6 +2009,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: m6g.xlarge}
     access:
       contactPoints: ['orders-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.orders-retries.invalid:2181', 'zk2.orders-retries.invalid:2181', 'zk3.orders-retries.invalid:2181']
@@ -1823,6 +2022,11 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: payments-events
     kind: kafka
     version: 3.6.2
@@ -1839,6 +2043,7 @@ clusters:
           - {name: us-east1-d, nodes: 1, nodeSize: n2-standard-8}
     access:
       contactPoints: ['payments-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.payments-events.invalid:2181', 'zk2.payments-events.invalid:2181', 'zk3.payments-events.invalid:2181']
@@ -1867,6 +2072,7 @@ clusters:
           - {name: us-east1-d, nodes: 3, nodeSize: n1-standard-4}
     access:
       contactPoints: ['payments-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.payments-commands.invalid:2181', 'zk2.payments-commands.invalid:2181', 'zk3.payments-commands.invalid:2181']
@@ -1879,6 +2085,11 @@ clusters:
             - {name: us-east1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: payments-changes
     kind: kafka
     version: 3.4.1
@@ -1894,6 +2105,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n2-standard-4}
     access:
       contactPoints: ['payments-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.payments-changes.invalid:2181', 'zk2.payments-changes.invalid:2181', 'zk3.payments-changes.invalid:2181']
@@ -1906,6 +2118,11 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: payments-metrics
     kind: kafka
     version: 3.9.2
@@ -1922,6 +2139,7 @@ clusters:
           - {name: us-east1-c, nodes: 4, nodeSize: n1-standard-2}
     access:
       contactPoints: ['payments-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.payments-metrics.invalid:2181', 'zk2.payments-metrics.invalid:2181', 'zk3.payments-metrics.invalid:2181']
@@ -1949,6 +2167,7 @@ clusters:
           - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
     access:
       contactPoints: ['payments-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.payments-logs.invalid:2181', 'zk2.payments-logs.invalid:2181', 'zk3.payments-logs.invalid:2181']
@@ -1961,6 +2180,11 @@ clusters:
             - {name: us-east1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: payments-audit
     kind: kafka
     version: 3.9.2
@@ -1977,6 +2201,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n2-standard-2}
     access:
       contactPoints: ['payments-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -1987,6 +2212,11 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: payments-retries
     kind: kafka
     version: 3.9.2
@@ -2003,6 +2233,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n1-standard-8}
     access:
       contactPoints: ['payments-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.payments-retries.invalid:2181', 'zk2.payments-retries.invalid:2181', 'zk3.payments-retries.invalid:2181']
@@ -2031,6 +2262,7 @@ clusters:
           - {name: us-west-2c, nodes: 3, nodeSize: m5.xlarge}
     access:
       contactPoints: ['catalog-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.catalog-events.invalid:2181', 'zk2.catalog-events.invalid:2181', 'zk3.catalog-events.invalid:2181']
@@ -2043,6 +2275,11 @@ clusters:
             - {name: us-west-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: catalog-commands
     kind: kafka
     version: 3.9.2
@@ -2058,6 +2295,7 @@ clusters:
           - {name: us-west-2b, nodes: 2, nodeSize: r5.large}
     access:
       contactPoints: ['catalog-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.catalog-commands.invalid:2181', 'zk2.catalog-commands.invalid:2181', 'zk3.catalog-commands.invalid:2181']
@@ -2069,6 +2307,11 @@ clusters:
           racks:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: catalog-changes
     kind: kafka
     version: 2.8.2
@@ -2085,6 +2328,7 @@ clusters:
           - {name: us-west-2c, nodes: 4, nodeSize: m5.2xlarge}
     access:
       contactPoints: ['catalog-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.catalog-changes.invalid:2181', 'zk2.catalog-changes.invalid:2181', 'zk3.catalog-changes.invalid:2181']
@@ -2114,6 +2358,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: m6g.large}
     access:
       contactPoints: ['catalog-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.catalog-metrics.invalid:2181', 'zk2.catalog-metrics.invalid:2181', 'zk3.catalog-metrics.invalid:2181']
@@ -2126,6 +2371,11 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: catalog-logs
     kind: kafka
     version: 3.9.2
@@ -2141,6 +2391,7 @@ clusters:
           - {name: us-west-2c, nodes: 1, nodeSize: r5.xlarge}
     access:
       contactPoints: ['catalog-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.catalog-logs.invalid:2181', 'zk2.catalog-logs.invalid:2181', 'zk3.catalog-logs.invalid:2181']
@@ -2153,6 +2404,11 @@ clusters:
             - {name: us-west-2a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: catalog-audit
     kind: kafka
     version: 3.9.2
@@ -2169,6 +2425,7 @@ clusters:
           - {name: us-west-2c, nodes: 3, nodeSize: m6g.xlarge}
     access:
       contactPoints: ['catalog-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -2195,6 +2452,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: r6g.large}
     access:
       contactPoints: ['catalog-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.catalog-retries.invalid:2181', 'zk2.catalog-retries.invalid:2181', 'zk3.catalog-retries.invalid:2181']
@@ -2207,6 +2465,11 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: sessions-events
     kind: kafka
     version: 2.8.2
@@ -2222,6 +2485,7 @@ clusters:
           - {name: eu-west-1b, nodes: 4, nodeSize: m6g.2xlarge}
     access:
       contactPoints: ['sessions-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.sessions.invalid:2181', 'zk2.sessions.invalid:2181', 'zk3.sessions.invalid:2181']
@@ -2235,6 +2499,11 @@ clusters:
           racks:
             - {name: eu-west-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: sessions-commands
     kind: kafka
     version: 3.6.2
@@ -2251,6 +2520,7 @@ clusters:
           - {name: eu-west-1c, nodes: 1, nodeSize: r6g.xlarge}
     access:
       contactPoints: ['sessions-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.sessions.invalid:2181', 'zk2.sessions.invalid:2181', 'zk3.sessions.invalid:2181']
@@ -2281,6 +2551,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.large}
     access:
       contactPoints: ['sessions-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.sessions.invalid:2181', 'zk2.sessions.invalid:2181', 'zk3.sessions.invalid:2181']
@@ -2295,6 +2566,11 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: sessions-metrics
     kind: kafka
     version: 3.4.1
@@ -2310,6 +2586,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: r6g.2xlarge}
     access:
       contactPoints: ['sessions-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.sessions.invalid:2181', 'zk2.sessions.invalid:2181', 'zk3.sessions.invalid:2181']
@@ -2324,6 +2601,11 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: sessions-logs
     kind: kafka
     version: 3.9.2
@@ -2341,6 +2623,7 @@ clusters:
           - {name: eu-west-1c, nodes: 3, nodeSize: im4gn.xlarge}
     access:
       contactPoints: ['sessions-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.sessions-logs.invalid:2181', 'zk2.sessions-logs.invalid:2181', 'zk3.sessions-logs.invalid:2181']
@@ -2370,6 +2653,7 @@ clusters:
           - {name: eu-west-1b, nodes: 2, nodeSize: m5.large}
     access:
       contactPoints: ['sessions-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -2379,6 +2663,11 @@ clusters:
           racks:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: sessions-retries
     kind: kafka
     version: 3.6.2
@@ -2394,6 +2683,7 @@ clusters:
           - {name: eu-west-1c, nodes: 4, nodeSize: m5.xlarge}
     access:
       contactPoints: ['sessions-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.sessions-retries.invalid:2181', 'zk2.sessions-retries.invalid:2181', 'zk3.sessions-retries.invalid:2181']
@@ -2406,6 +2696,11 @@ clusters:
             - {name: eu-west-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: carts-events
     kind: kafka
     version: 3.9.2
@@ -2422,6 +2717,7 @@ clusters:
           - {name: europe-west1-d, nodes: 2, nodeSize: n2-standard-2}
     access:
       contactPoints: ['carts-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.carts-events.invalid:2181', 'zk2.carts-events.invalid:2181', 'zk3.carts-events.invalid:2181']
@@ -2450,6 +2746,7 @@ clusters:
           - {name: europe-west1-d, nodes: 1, nodeSize: n1-standard-8}
     access:
       contactPoints: ['carts-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.carts-commands.invalid:2181', 'zk2.carts-commands.invalid:2181', 'zk3.carts-commands.invalid:2181']
@@ -2462,6 +2759,11 @@ clusters:
             - {name: europe-west1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 1, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: carts-changes
     kind: kafka
     version: 3.9.2
@@ -2477,6 +2779,7 @@ clusters:
           - {name: europe-west1-d, nodes: 3, nodeSize: n2-highmem-2}
     access:
       contactPoints: ['carts-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.carts-changes.invalid:2181', 'zk2.carts-changes.invalid:2181', 'zk3.carts-changes.invalid:2181']
@@ -2489,6 +2792,11 @@ clusters:
             - {name: europe-west1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 3, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: carts-metrics
     kind: kafka
     version: 2.8.2
@@ -2505,6 +2813,7 @@ clusters:
           - {name: europe-west1-d, nodes: 2, nodeSize: n2-standard-8}
     access:
       contactPoints: ['carts-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.carts-metrics.invalid:2181', 'zk2.carts-metrics.invalid:2181', 'zk3.carts-metrics.invalid:2181']
@@ -2533,6 +2842,7 @@ clusters:
           - {name: europe-west1-c, nodes: 4, nodeSize: n1-standard-4}
     access:
       contactPoints: ['carts-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.carts-logs.invalid:2181', 'zk2.carts-logs.invalid:2181', 'zk3.carts-logs.invalid:2181']
@@ -2544,6 +2854,11 @@ clusters:
           racks:
             - {name: europe-west1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 4, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: carts-audit
     kind: kafka
     version: 3.9.2
@@ -2559,6 +2874,7 @@ clusters:
           - {name: europe-west1-d, nodes: 1, nodeSize: n2-standard-4}
     access:
       contactPoints: ['carts-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -2569,6 +2885,11 @@ clusters:
             - {name: europe-west1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 1, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: carts-retries
     kind: kafka
     version: 3.4.1
@@ -2585,6 +2906,7 @@ clusters:
           - {name: europe-west1-d, nodes: 2, nodeSize: n1-standard-2}
     access:
       contactPoints: ['carts-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.carts-retries.invalid:2181', 'zk2.carts-retries.invalid:2181', 'zk3.carts-retries.invalid:2181']
@@ -2613,6 +2935,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 2, nodeSize: r6g.xlarge}
     access:
       contactPoints: ['profiles-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.profiles-events.invalid:2181', 'zk2.profiles-events.invalid:2181', 'zk3.profiles-events.invalid:2181']
@@ -2625,6 +2948,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: profiles-commands
     kind: kafka
     version: 2.8.2
@@ -2640,6 +2968,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 3, nodeSize: im4gn.large}
     access:
       contactPoints: ['profiles-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.profiles-commands.invalid:2181', 'zk2.profiles-commands.invalid:2181', 'zk3.profiles-commands.invalid:2181']
@@ -2652,6 +2981,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: globex}
   - name: profiles-changes
     kind: kafka
@@ -2669,6 +3003,7 @@ clusters:
           - {name: ap-southeast-2b, nodes: 2, nodeSize: r6g.2xlarge}
     access:
       contactPoints: ['profiles-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.profiles-changes.invalid:2181', 'zk2.profiles-changes.invalid:2181', 'zk3.profiles-changes.invalid:2181']
@@ -2697,6 +3032,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 4, nodeSize: im4gn.xlarge}
     access:
       contactPoints: ['profiles-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.profiles-metrics.invalid:2181', 'zk2.profiles-metrics.invalid:2181', 'zk3.profiles-metrics.invalid:2181']
@@ -2709,6 +3045,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: profiles-logs
     kind: kafka
     version: 3.4.1
@@ -2724,6 +3065,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 2, nodeSize: m5.large}
     access:
       contactPoints: ['profiles-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.profiles-logs.invalid:2181', 'zk2.profiles-logs.invalid:2181', 'zk3.profiles-logs.invalid:2181']
@@ -2736,6 +3078,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: profiles-audit
     kind: kafka
     version: 3.9.2
@@ -2752,6 +3099,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 1, nodeSize: m5.xlarge}
     access:
       contactPoints: ['profiles-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -2778,6 +3126,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 3, nodeSize: r5.large}
     access:
       contactPoints: ['profiles-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.profiles-retries.invalid:2181', 'zk2.profiles-retries.invalid:2181', 'zk3.profiles-retries.invalid:2181']
@@ -2790,6 +3139,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: devices-events
     kind: kafka
     version: 3.6.2
@@ -2805,6 +3159,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: m5.2xlarge}
     access:
       contactPoints: ['devices-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.devices.invalid:2181', 'zk2.devices.invalid:2181', 'zk3.devices.invalid:2181']
@@ -2819,6 +3174,11 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: devices-commands
     kind: kafka
     version: 3.9.2
@@ -2835,6 +3195,7 @@ clusters:
           - {name: us-east-1b, nodes: 4, nodeSize: m6g.large}
     access:
       contactPoints: ['devices-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.devices.invalid:2181', 'zk2.devices.invalid:2181', 'zk3.devices.invalid:2181']
@@ -2864,6 +3225,7 @@ clusters:
           - {name: us-east-1c, nodes: 1, nodeSize: r5.xlarge}
     access:
       contactPoints: ['devices-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.devices.invalid:2181', 'zk2.devices.invalid:2181', 'zk3.devices.invalid:2181']
@@ -2878,6 +3240,11 @@ clusters:
             - {name: us-east-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: devices-metrics
     kind: kafka
     version: 3.9.2
@@ -2893,6 +3260,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: m6g.xlarge}
     access:
       contactPoints: ['devices-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.devices.invalid:2181', 'zk2.devices.invalid:2181', 'zk3.devices.invalid:2181']
@@ -2907,6 +3275,11 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: acme}
   - name: devices-logs
     kind: kafka
@@ -2924,6 +3297,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: r6g.large}
     access:
       contactPoints: ['devices-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.devices-logs.invalid:2181', 'zk2.devices-logs.invalid:2181', 'zk3.devices-logs.invalid:2181']
@@ -2952,6 +3326,7 @@ clusters:
           - {name: us-east-1c, nodes: 3, nodeSize: m6g.2xlarge}
     access:
       contactPoints: ['devices-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -2962,6 +3337,11 @@ clusters:
             - {name: us-east-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: devices-retries
     kind: kafka
     version: 3.9.2
@@ -2977,6 +3357,7 @@ clusters:
           - {name: us-east-1b, nodes: 2, nodeSize: r6g.xlarge}
     access:
       contactPoints: ['devices-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.devices-retries.invalid:2181', 'zk2.devices-retries.invalid:2181', 'zk3.devices-retries.invalid:2181']
@@ -2988,6 +3369,11 @@ clusters:
           racks:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: messages-events
     kind: kafka
     version: 3.4.1
@@ -3004,6 +3390,7 @@ clusters:
           - {name: us-east1-d, nodes: 4, nodeSize: n2-standard-4}
     access:
       contactPoints: ['messages-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.messages-events.invalid:2181', 'zk2.messages-events.invalid:2181', 'zk3.messages-events.invalid:2181']
@@ -3032,6 +3419,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n1-standard-2}
     access:
       contactPoints: ['messages-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.messages-commands.invalid:2181', 'zk2.messages-commands.invalid:2181', 'zk3.messages-commands.invalid:2181']
@@ -3044,6 +3432,11 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: messages-changes
     kind: kafka
     version: 2.8.2
@@ -3060,6 +3453,7 @@ clusters:
           - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
     access:
       contactPoints: ['messages-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.messages-changes.invalid:2181', 'zk2.messages-changes.invalid:2181', 'zk3.messages-changes.invalid:2181']
@@ -3072,6 +3466,11 @@ clusters:
             - {name: us-east1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: messages-metrics
     kind: kafka
     version: 3.6.2
@@ -3088,6 +3487,7 @@ clusters:
           - {name: us-east1-d, nodes: 3, nodeSize: n2-standard-2}
     access:
       contactPoints: ['messages-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.messages-metrics.invalid:2181', 'zk2.messages-metrics.invalid:2181', 'zk3.messages-metrics.invalid:2181']
@@ -3116,6 +3516,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n1-standard-8}
     access:
       contactPoints: ['messages-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.messages-logs.invalid:2181', 'zk2.messages-logs.invalid:2181', 'zk3.messages-logs.invalid:2181']
@@ -3128,6 +3529,11 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: messages-audit
     kind: kafka
     version: 3.9.2
@@ -3143,6 +3549,7 @@ clusters:
           - {name: us-east1-c, nodes: 4, nodeSize: n2-highmem-2}
     access:
       contactPoints: ['messages-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -3152,6 +3559,11 @@ clusters:
           racks:
             - {name: us-east1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 4, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: messages-retries
     kind: kafka
     version: 3.9.2
@@ -3168,6 +3580,7 @@ clusters:
           - {name: us-east1-d, nodes: 1, nodeSize: n2-standard-8}
     access:
       contactPoints: ['messages-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.messages-retries.invalid:2181', 'zk2.messages-retries.invalid:2181', 'zk3.messages-retries.invalid:2181']
@@ -3196,6 +3609,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: m6g.large}
     access:
       contactPoints: ['search-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.search-events.invalid:2181', 'zk2.search-events.invalid:2181', 'zk3.search-events.invalid:2181']
@@ -3208,6 +3622,11 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: globex}
   - name: search-commands
     kind: kafka
@@ -3224,6 +3643,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: r5.xlarge}
     access:
       contactPoints: ['search-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.search-commands.invalid:2181', 'zk2.search-commands.invalid:2181', 'zk3.search-commands.invalid:2181']
@@ -3236,6 +3656,11 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: search-changes
     kind: kafka
     version: 3.9.2
@@ -3252,6 +3677,7 @@ clusters:
           - {name: us-west-2c, nodes: 3, nodeSize: m6g.xlarge}
     access:
       contactPoints: ['search-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.search-changes.invalid:2181', 'zk2.search-changes.invalid:2181', 'zk3.search-changes.invalid:2181']
@@ -3280,6 +3706,7 @@ clusters:
           - {name: us-west-2b, nodes: 2, nodeSize: r6g.large}
     access:
       contactPoints: ['search-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.search-metrics.invalid:2181', 'zk2.search-metrics.invalid:2181', 'zk3.search-metrics.invalid:2181']
@@ -3291,6 +3718,11 @@ clusters:
           racks:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: search-logs
     kind: kafka
     version: 3.9.2
@@ -3306,6 +3738,7 @@ clusters:
           - {name: us-west-2c, nodes: 4, nodeSize: m6g.2xlarge}
     access:
       contactPoints: ['search-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.search-logs.invalid:2181', 'zk2.search-logs.invalid:2181', 'zk3.search-logs.invalid:2181']
@@ -3318,6 +3751,11 @@ clusters:
             - {name: us-west-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: search-audit
     kind: kafka
     version: 3.9.2
@@ -3334,6 +3772,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: r6g.xlarge}
     access:
       contactPoints: ['search-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -3360,6 +3799,7 @@ clusters:
           - {name: us-west-2c, nodes: 1, nodeSize: im4gn.large}
     access:
       contactPoints: ['search-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.search-retries.invalid:2181', 'zk2.search-retries.invalid:2181', 'zk3.search-retries.invalid:2181']
@@ -3372,6 +3812,11 @@ clusters:
             - {name: us-west-2a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: pricing-events
     kind: kafka
     version: 3.9.2
@@ -3387,6 +3832,7 @@ clusters:
           - {name: eu-west-1c, nodes: 3, nodeSize: r6g.2xlarge}
     access:
       contactPoints: ['pricing-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.pricing.invalid:2181', 'zk2.pricing.invalid:2181', 'zk3.pricing.invalid:2181']
@@ -3401,6 +3847,11 @@ clusters:
             - {name: eu-west-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: pricing-commands
     kind: kafka
     version: 3.4.1
@@ -3418,6 +3869,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
     access:
       contactPoints: ['pricing-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.pricing.invalid:2181', 'zk2.pricing.invalid:2181', 'zk3.pricing.invalid:2181']
@@ -3448,6 +3900,7 @@ clusters:
           - {name: eu-west-1b, nodes: 4, nodeSize: m5.large}
     access:
       contactPoints: ['pricing-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.pricing.invalid:2181', 'zk2.pricing.invalid:2181', 'zk3.pricing.invalid:2181']
@@ -3461,6 +3914,11 @@ clusters:
           racks:
             - {name: eu-west-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: pricing-metrics
     kind: kafka
     version: 2.8.2
@@ -3476,6 +3934,7 @@ clusters:
           - {name: eu-west-1c, nodes: 1, nodeSize: m5.xlarge}
     access:
       contactPoints: ['pricing-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.pricing.invalid:2181', 'zk2.pricing.invalid:2181', 'zk3.pricing.invalid:2181']
@@ -3490,6 +3949,11 @@ clusters:
             - {name: eu-west-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: pricing-logs
     kind: kafka
     version: 3.6.2
@@ -3506,6 +3970,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: r5.large}
     access:
       contactPoints: ['pricing-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.pricing-logs.invalid:2181', 'zk2.pricing-logs.invalid:2181', 'zk3.pricing-logs.invalid:2181']
@@ -3534,6 +3999,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: m5.2xlarge}
     access:
       contactPoints: ['pricing-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -3544,6 +4010,11 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: pricing-retries
     kind: kafka
     version: 3.4.1
@@ -3559,6 +4030,7 @@ clusters:
           - {name: eu-west-1c, nodes: 3, nodeSize: m6g.large}
     access:
       contactPoints: ['pricing-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.pricing-retries.invalid:2181', 'zk2.pricing-retries.invalid:2181', 'zk3.pricing-retries.invalid:2181']
@@ -3571,6 +4043,11 @@ clusters:
             - {name: eu-west-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: shipping-events
     kind: kafka
     version: 3.9.2
@@ -3587,6 +4064,7 @@ clusters:
           - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-2}
     access:
       contactPoints: ['shipping-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.shipping-events.invalid:2181', 'zk2.shipping-events.invalid:2181', 'zk3.shipping-events.invalid:2181']
@@ -3614,6 +4092,7 @@ clusters:
           - {name: europe-west1-d, nodes: 4, nodeSize: n2-standard-8}
     access:
       contactPoints: ['shipping-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.shipping-commands.invalid:2181', 'zk2.shipping-commands.invalid:2181', 'zk3.shipping-commands.invalid:2181']
@@ -3626,6 +4105,11 @@ clusters:
             - {name: europe-west1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 4, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 4, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: shipping-changes
     kind: kafka
     version: 3.6.2
@@ -3641,6 +4125,7 @@ clusters:
           - {name: europe-west1-d, nodes: 2, nodeSize: n1-standard-4}
     access:
       contactPoints: ['shipping-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.shipping-changes.invalid:2181', 'zk2.shipping-changes.invalid:2181', 'zk3.shipping-changes.invalid:2181']
@@ -3653,6 +4138,11 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: shipping-metrics
     kind: kafka
     version: 3.9.2
@@ -3669,6 +4159,7 @@ clusters:
           - {name: europe-west1-d, nodes: 1, nodeSize: n2-standard-4}
     access:
       contactPoints: ['shipping-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.shipping-metrics.invalid:2181', 'zk2.shipping-metrics.invalid:2181', 'zk3.shipping-metrics.invalid:2181']
@@ -3697,6 +4188,7 @@ clusters:
           - {name: europe-west1-d, nodes: 3, nodeSize: n1-standard-2}
     access:
       contactPoints: ['shipping-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.shipping-logs.invalid:2181', 'zk2.shipping-logs.invalid:2181', 'zk3.shipping-logs.invalid:2181']
@@ -3709,6 +4201,11 @@ clusters:
             - {name: europe-west1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 3, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: shipping-audit
     kind: kafka
     version: 3.9.2
@@ -3724,6 +4221,7 @@ clusters:
           - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
     access:
       contactPoints: ['shipping-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -3734,6 +4232,11 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: shipping-retries
     kind: kafka
     version: 2.8.2
@@ -3750,6 +4253,7 @@ clusters:
           - {name: europe-west1-c, nodes: 4, nodeSize: n2-standard-2}
     access:
       contactPoints: ['shipping-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.shipping-retries.invalid:2181', 'zk2.shipping-retries.invalid:2181', 'zk3.shipping-retries.invalid:2181']
@@ -3778,6 +4282,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 1, nodeSize: im4gn.xlarge}
     access:
       contactPoints: ['inventory-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.inventory-events.invalid:2181', 'zk2.inventory-events.invalid:2181', 'zk3.inventory-events.invalid:2181']
@@ -3790,6 +4295,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: inventory-commands
     kind: kafka
     version: 3.9.2
@@ -3805,6 +4315,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 2, nodeSize: m5.large}
     access:
       contactPoints: ['inventory-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.inventory-commands.invalid:2181', 'zk2.inventory-commands.invalid:2181', 'zk3.inventory-commands.invalid:2181']
@@ -3817,6 +4328,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: inventory-changes
     kind: kafka
     version: 3.4.1
@@ -3833,6 +4349,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 2, nodeSize: m5.xlarge}
     access:
       contactPoints: ['inventory-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.inventory-changes.invalid:2181', 'zk2.inventory-changes.invalid:2181', 'zk3.inventory-changes.invalid:2181']
@@ -3861,6 +4378,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 3, nodeSize: r5.large}
     access:
       contactPoints: ['inventory-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.inventory-metrics.invalid:2181', 'zk2.inventory-metrics.invalid:2181', 'zk3.inventory-metrics.invalid:2181']
@@ -3873,6 +4391,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: inventory-logs
     kind: kafka
     version: 2.8.2
@@ -3888,6 +4411,7 @@ clusters:
           - {name: ap-southeast-2b, nodes: 2, nodeSize: m5.2xlarge}
     access:
       contactPoints: ['inventory-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.inventory-logs.invalid:2181', 'zk2.inventory-logs.invalid:2181', 'zk3.inventory-logs.invalid:2181']
@@ -3899,6 +4423,11 @@ clusters:
           racks:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: inventory-audit
     kind: kafka
     version: 3.9.2
@@ -3915,6 +4444,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 4, nodeSize: m6g.large}
     access:
       contactPoints: ['inventory-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -3941,6 +4471,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 2, nodeSize: r5.xlarge}
     access:
       contactPoints: ['inventory-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.inventory-retries.invalid:2181', 'zk2.inventory-retries.invalid:2181', 'zk3.inventory-retries.invalid:2181']
@@ -3953,6 +4484,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: reviews-events
     kind: kafka
     version: 3.4.1
@@ -3968,6 +4504,7 @@ clusters:
           - {name: us-east-1c, nodes: 1, nodeSize: m6g.xlarge}
     access:
       contactPoints: ['reviews-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.reviews.invalid:2181', 'zk2.reviews.invalid:2181', 'zk3.reviews.invalid:2181']
@@ -3982,6 +4519,11 @@ clusters:
             - {name: us-east-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: reviews-commands
     kind: kafka
     version: 3.9.2
@@ -3998,6 +4540,7 @@ clusters:
           - {name: us-east-1c, nodes: 3, nodeSize: r6g.large}
     access:
       contactPoints: ['reviews-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.reviews.invalid:2181', 'zk2.reviews.invalid:2181', 'zk3.reviews.invalid:2181']
@@ -4029,6 +4572,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: m6g.2xlarge}
     access:
       contactPoints: ['reviews-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.reviews.invalid:2181', 'zk2.reviews.invalid:2181', 'zk3.reviews.invalid:2181']
@@ -4043,6 +4587,11 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: reviews-metrics
     kind: kafka
     version: 3.6.2
@@ -4058,6 +4607,7 @@ clusters:
           - {name: us-east-1b, nodes: 4, nodeSize: r6g.xlarge}
     access:
       contactPoints: ['reviews-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.reviews.invalid:2181', 'zk2.reviews.invalid:2181', 'zk3.reviews.invalid:2181']
@@ -4071,6 +4621,11 @@ clusters:
           racks:
             - {name: us-east-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: reviews-logs
     kind: kafka
     version: 3.9.2
@@ -4087,6 +4642,7 @@ clusters:
           - {name: us-east-1c, nodes: 1, nodeSize: im4gn.large}
     access:
       contactPoints: ['reviews-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.reviews-logs.invalid:2181', 'zk2.reviews-logs.invalid:2181', 'zk3.reviews-logs.invalid:2181']
@@ -4115,6 +4671,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: r6g.2xlarge}
     access:
       contactPoints: ['reviews-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -4125,6 +4682,11 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: reviews-retries
     kind: kafka
     version: 3.9.2
@@ -4141,6 +4703,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
     access:
       contactPoints: ['reviews-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.reviews-retries.invalid:2181', 'zk2.reviews-retries.invalid:2181', 'zk3.reviews-retries.invalid:2181']
@@ -4153,6 +4716,11 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ads-events
     kind: kafka
     version: 2.8.2
@@ -4169,6 +4737,7 @@ clusters:
           - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-4}
     access:
       contactPoints: ['ads-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ads-events.invalid:2181', 'zk2.ads-events.invalid:2181', 'zk3.ads-events.invalid:2181']
@@ -4197,6 +4766,7 @@ clusters:
           - {name: us-east1-c, nodes: 2, nodeSize: n2-standard-2}
     access:
       contactPoints: ['ads-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ads-commands.invalid:2181', 'zk2.ads-commands.invalid:2181', 'zk3.ads-commands.invalid:2181']
@@ -4208,6 +4778,11 @@ clusters:
           racks:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ads-changes
     kind: kafka
     version: 3.9.2
@@ -4223,6 +4798,7 @@ clusters:
           - {name: us-east1-d, nodes: 4, nodeSize: n1-standard-8}
     access:
       contactPoints: ['ads-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ads-changes.invalid:2181', 'zk2.ads-changes.invalid:2181', 'zk3.ads-changes.invalid:2181']
@@ -4235,6 +4811,11 @@ clusters:
             - {name: us-east1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 4, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 4, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ads-metrics
     kind: kafka
     version: 3.4.1
@@ -4251,6 +4832,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-2}
     access:
       contactPoints: ['ads-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ads-metrics.invalid:2181', 'zk2.ads-metrics.invalid:2181', 'zk3.ads-metrics.invalid:2181']
@@ -4279,6 +4861,7 @@ clusters:
           - {name: us-east1-d, nodes: 1, nodeSize: n2-standard-8}
     access:
       contactPoints: ['ads-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ads-logs.invalid:2181', 'zk2.ads-logs.invalid:2181', 'zk3.ads-logs.invalid:2181']
@@ -4291,6 +4874,11 @@ clusters:
             - {name: us-east1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ads-audit
     kind: kafka
     version: 3.9.2
@@ -4306,6 +4894,7 @@ clusters:
           - {name: us-east1-d, nodes: 3, nodeSize: n1-standard-4}
     access:
       contactPoints: ['ads-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -4316,6 +4905,11 @@ clusters:
             - {name: us-east1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: globex}
   - name: ads-retries
     kind: kafka
@@ -4333,6 +4927,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n2-standard-4}
     access:
       contactPoints: ['ads-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ads-retries.invalid:2181', 'zk2.ads-retries.invalid:2181', 'zk3.ads-retries.invalid:2181']
@@ -4361,6 +4956,7 @@ clusters:
           - {name: us-west-2b, nodes: 4, nodeSize: r6g.large}
     access:
       contactPoints: ['fraud-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.fraud-events.invalid:2181', 'zk2.fraud-events.invalid:2181', 'zk3.fraud-events.invalid:2181']
@@ -4372,6 +4968,11 @@ clusters:
           racks:
             - {name: us-west-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: fraud-commands
     kind: kafka
     version: 3.4.1
@@ -4387,6 +4988,7 @@ clusters:
           - {name: us-west-2c, nodes: 1, nodeSize: m6g.2xlarge}
     access:
       contactPoints: ['fraud-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.fraud-commands.invalid:2181', 'zk2.fraud-commands.invalid:2181', 'zk3.fraud-commands.invalid:2181']
@@ -4399,6 +5001,11 @@ clusters:
             - {name: us-west-2a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: fraud-changes
     kind: kafka
     version: 3.9.2
@@ -4415,6 +5022,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: r6g.xlarge}
     access:
       contactPoints: ['fraud-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.fraud-changes.invalid:2181', 'zk2.fraud-changes.invalid:2181', 'zk3.fraud-changes.invalid:2181']
@@ -4443,6 +5051,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: im4gn.large}
     access:
       contactPoints: ['fraud-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.fraud-metrics.invalid:2181', 'zk2.fraud-metrics.invalid:2181', 'zk3.fraud-metrics.invalid:2181']
@@ -4455,6 +5064,11 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: fraud-logs
     kind: kafka
     version: 3.6.2
@@ -4470,6 +5084,7 @@ clusters:
           - {name: us-west-2c, nodes: 3, nodeSize: r6g.2xlarge}
     access:
       contactPoints: ['fraud-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.fraud-logs.invalid:2181', 'zk2.fraud-logs.invalid:2181', 'zk3.fraud-logs.invalid:2181']
@@ -4482,6 +5097,11 @@ clusters:
             - {name: us-west-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: fraud-audit
     kind: kafka
     version: 3.9.2
@@ -4499,6 +5119,7 @@ clusters:
           - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
     access:
       contactPoints: ['fraud-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -4524,6 +5145,7 @@ clusters:
           - {name: us-west-2c, nodes: 4, nodeSize: m5.large}
     access:
       contactPoints: ['fraud-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.fraud-retries.invalid:2181', 'zk2.fraud-retries.invalid:2181', 'zk3.fraud-retries.invalid:2181']
@@ -4536,6 +5158,11 @@ clusters:
             - {name: us-west-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ledger-events
     kind: kafka
     version: 3.9.2
@@ -4551,6 +5178,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: m5.xlarge}
     access:
       contactPoints: ['ledger-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ledger.invalid:2181', 'zk2.ledger.invalid:2181', 'zk3.ledger.invalid:2181']
@@ -4565,6 +5193,11 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: acme}
   - name: ledger-commands
     kind: kafka
@@ -4582,6 +5215,7 @@ clusters:
           - {name: eu-west-1c, nodes: 1, nodeSize: r5.large}
     access:
       contactPoints: ['ledger-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ledger.invalid:2181', 'zk2.ledger.invalid:2181', 'zk3.ledger.invalid:2181']
@@ -4612,6 +5246,7 @@ clusters:
           - {name: eu-west-1c, nodes: 3, nodeSize: m5.2xlarge}
     access:
       contactPoints: ['ledger-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ledger.invalid:2181', 'zk2.ledger.invalid:2181', 'zk3.ledger.invalid:2181']
@@ -4626,6 +5261,11 @@ clusters:
             - {name: eu-west-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ledger-metrics
     kind: kafka
     version: 3.9.2
@@ -4641,6 +5281,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: m6g.large}
     access:
       contactPoints: ['ledger-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ledger.invalid:2181', 'zk2.ledger.invalid:2181', 'zk3.ledger.invalid:2181']
@@ -4655,6 +5296,11 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ledger-logs
     kind: kafka
     version: 3.4.1
@@ -4671,6 +5317,7 @@ clusters:
           - {name: eu-west-1b, nodes: 4, nodeSize: r5.xlarge}
     access:
       contactPoints: ['ledger-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ledger-logs.invalid:2181', 'zk2.ledger-logs.invalid:2181', 'zk3.ledger-logs.invalid:2181']
@@ -4698,6 +5345,7 @@ clusters:
           - {name: eu-west-1c, nodes: 1, nodeSize: m6g.xlarge}
     access:
       contactPoints: ['ledger-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -4708,6 +5356,11 @@ clusters:
             - {name: eu-west-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: ledger-retries
     kind: kafka
     version: 2.8.2
@@ -4723,6 +5376,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: r6g.large}
     access:
       contactPoints: ['ledger-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.ledger-retries.invalid:2181', 'zk2.ledger-retries.invalid:2181', 'zk3.ledger-retries.invalid:2181']
@@ -4735,6 +5389,11 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: media-events
     kind: kafka
     version: 3.6.2
@@ -4751,6 +5410,7 @@ clusters:
           - {name: europe-west1-d, nodes: 2, nodeSize: n1-standard-4}
     access:
       contactPoints: ['media-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.media-events.invalid:2181', 'zk2.media-events.invalid:2181', 'zk3.media-events.invalid:2181']
@@ -4779,6 +5439,7 @@ clusters:
           - {name: europe-west1-d, nodes: 3, nodeSize: n2-standard-4}
     access:
       contactPoints: ['media-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.media-commands.invalid:2181', 'zk2.media-commands.invalid:2181', 'zk3.media-commands.invalid:2181']
@@ -4791,6 +5452,11 @@ clusters:
             - {name: europe-west1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 3, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: media-changes
     kind: kafka
     version: 3.4.1
@@ -4806,6 +5472,7 @@ clusters:
           - {name: europe-west1-c, nodes: 2, nodeSize: n1-standard-2}
     access:
       contactPoints: ['media-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.media-changes.invalid:2181', 'zk2.media-changes.invalid:2181', 'zk3.media-changes.invalid:2181']
@@ -4817,6 +5484,11 @@ clusters:
           racks:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: media-metrics
     kind: kafka
     version: 3.9.2
@@ -4833,6 +5505,7 @@ clusters:
           - {name: europe-west1-d, nodes: 4, nodeSize: n2-highmem-4}
     access:
       contactPoints: ['media-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.media-metrics.invalid:2181', 'zk2.media-metrics.invalid:2181', 'zk3.media-metrics.invalid:2181']
@@ -4862,6 +5535,7 @@ clusters:
           - {name: europe-west1-d, nodes: 2, nodeSize: n2-standard-2}
     access:
       contactPoints: ['media-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.media-logs.invalid:2181', 'zk2.media-logs.invalid:2181', 'zk3.media-logs.invalid:2181']
@@ -4874,6 +5548,11 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
     labels: {customer: globex}
   - name: media-audit
     kind: kafka
@@ -4890,6 +5569,7 @@ clusters:
           - {name: europe-west1-d, nodes: 1, nodeSize: n1-standard-8}
     access:
       contactPoints: ['media-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -4900,6 +5580,11 @@ clusters:
             - {name: europe-west1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 1, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: media-retries
     kind: kafka
     version: 3.9.2
@@ -4916,6 +5601,7 @@ clusters:
           - {name: europe-west1-d, nodes: 3, nodeSize: n2-highmem-2}
     access:
       contactPoints: ['media-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.media-retries.invalid:2181', 'zk2.media-retries.invalid:2181', 'zk3.media-retries.invalid:2181']
@@ -4944,6 +5630,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 2, nodeSize: r5.large}
     access:
       contactPoints: ['geo-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.geo-events.invalid:2181', 'zk2.geo-events.invalid:2181', 'zk3.geo-events.invalid:2181']
@@ -4956,6 +5643,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: geo-commands
     kind: kafka
     version: 3.9.2
@@ -4971,6 +5663,7 @@ clusters:
           - {name: ap-southeast-2b, nodes: 4, nodeSize: m5.2xlarge}
     access:
       contactPoints: ['geo-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.geo-commands.invalid:2181', 'zk2.geo-commands.invalid:2181', 'zk3.geo-commands.invalid:2181']
@@ -4982,6 +5675,11 @@ clusters:
           racks:
             - {name: ap-southeast-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: geo-changes
     kind: kafka
     version: 2.8.2
@@ -4998,6 +5696,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 1, nodeSize: m6g.large}
     access:
       contactPoints: ['geo-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.geo-changes.invalid:2181', 'zk2.geo-changes.invalid:2181', 'zk3.geo-changes.invalid:2181']
@@ -5026,6 +5725,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 2, nodeSize: r5.xlarge}
     access:
       contactPoints: ['geo-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.geo-metrics.invalid:2181', 'zk2.geo-metrics.invalid:2181', 'zk3.geo-metrics.invalid:2181']
@@ -5038,6 +5738,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: geo-logs
     kind: kafka
     version: 3.9.2
@@ -5053,6 +5758,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 2, nodeSize: m6g.xlarge}
     access:
       contactPoints: ['geo-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.geo-logs.invalid:2181', 'zk2.geo-logs.invalid:2181', 'zk3.geo-logs.invalid:2181']
@@ -5065,6 +5771,11 @@ clusters:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: geo-audit
     kind: kafka
     version: 3.9.2
@@ -5081,6 +5792,7 @@ clusters:
           - {name: ap-southeast-2c, nodes: 3, nodeSize: r6g.large}
     access:
       contactPoints: ['geo-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -5107,6 +5819,7 @@ clusters:
           - {name: ap-southeast-2b, nodes: 2, nodeSize: m6g.2xlarge}
     access:
       contactPoints: ['geo-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.geo-retries.invalid:2181', 'zk2.geo-retries.invalid:2181', 'zk3.geo-retries.invalid:2181']
@@ -5118,6 +5831,11 @@ clusters:
           racks:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: alerts-events
     kind: kafka
     version: 2.8.2
@@ -5133,6 +5851,7 @@ clusters:
           - {name: us-east-1c, nodes: 4, nodeSize: r6g.xlarge}
     access:
       contactPoints: ['alerts-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.alerts.invalid:2181', 'zk2.alerts.invalid:2181', 'zk3.alerts.invalid:2181']
@@ -5147,6 +5866,11 @@ clusters:
             - {name: us-east-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: alerts-commands
     kind: kafka
     version: 3.6.2
@@ -5163,6 +5887,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: im4gn.large}
     access:
       contactPoints: ['alerts-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.alerts.invalid:2181', 'zk2.alerts.invalid:2181', 'zk3.alerts.invalid:2181']
@@ -5193,6 +5918,7 @@ clusters:
           - {name: us-east-1c, nodes: 1, nodeSize: r6g.2xlarge}
     access:
       contactPoints: ['alerts-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.alerts.invalid:2181', 'zk2.alerts.invalid:2181', 'zk3.alerts.invalid:2181']
@@ -5207,6 +5933,11 @@ clusters:
             - {name: us-east-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: alerts-metrics
     kind: kafka
     version: 3.4.1
@@ -5223,6 +5954,7 @@ clusters:
           - {name: us-east-1c, nodes: 3, nodeSize: im4gn.xlarge}
     access:
       contactPoints: ['alerts-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.alerts.invalid:2181', 'zk2.alerts.invalid:2181', 'zk3.alerts.invalid:2181']
@@ -5237,6 +5969,11 @@ clusters:
             - {name: us-east-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: alerts-logs
     kind: kafka
     version: 3.9.2
@@ -5253,6 +5990,7 @@ clusters:
           - {name: us-east-1c, nodes: 2, nodeSize: m5.large}
     access:
       contactPoints: ['alerts-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.alerts-logs.invalid:2181', 'zk2.alerts-logs.invalid:2181', 'zk3.alerts-logs.invalid:2181']
@@ -5281,6 +6019,7 @@ clusters:
           - {name: us-east-1b, nodes: 4, nodeSize: m5.xlarge}
     access:
       contactPoints: ['alerts-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -5290,6 +6029,11 @@ clusters:
           racks:
             - {name: us-east-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 4, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: alerts-retries
     kind: kafka
     version: 3.6.2
@@ -5305,6 +6049,7 @@ clusters:
           - {name: us-east-1c, nodes: 1, nodeSize: r5.large}
     access:
       contactPoints: ['alerts-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.alerts-retries.invalid:2181', 'zk2.alerts-retries.invalid:2181', 'zk3.alerts-retries.invalid:2181']
@@ -5317,6 +6062,11 @@ clusters:
             - {name: us-east-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: tickets-events
     kind: kafka
     version: 3.9.2
@@ -5333,6 +6083,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n1-standard-8}
     access:
       contactPoints: ['tickets-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.tickets-events.invalid:2181', 'zk2.tickets-events.invalid:2181', 'zk3.tickets-events.invalid:2181']
@@ -5361,6 +6112,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-2}
     access:
       contactPoints: ['tickets-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.tickets-commands.invalid:2181', 'zk2.tickets-commands.invalid:2181', 'zk3.tickets-commands.invalid:2181']
@@ -5373,6 +6125,11 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: tickets-changes
     kind: kafka
     version: 3.9.2
@@ -5388,6 +6145,7 @@ clusters:
           - {name: us-east1-d, nodes: 3, nodeSize: n2-standard-8}
     access:
       contactPoints: ['tickets-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.tickets-changes.invalid:2181', 'zk2.tickets-changes.invalid:2181', 'zk3.tickets-changes.invalid:2181']
@@ -5400,6 +6158,11 @@ clusters:
             - {name: us-east1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: tickets-metrics
     kind: kafka
     version: 2.8.2
@@ -5416,6 +6179,7 @@ clusters:
           - {name: us-east1-c, nodes: 2, nodeSize: n1-standard-4}
     access:
       contactPoints: ['tickets-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.tickets-metrics.invalid:2181', 'zk2.tickets-metrics.invalid:2181', 'zk3.tickets-metrics.invalid:2181']
@@ -5443,6 +6207,7 @@ clusters:
           - {name: us-east1-d, nodes: 4, nodeSize: n2-standard-4}
     access:
       contactPoints: ['tickets-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.tickets-logs.invalid:2181', 'zk2.tickets-logs.invalid:2181', 'zk3.tickets-logs.invalid:2181']
@@ -5455,6 +6220,11 @@ clusters:
             - {name: us-east1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 4, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 4, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: tickets-audit
     kind: kafka
     version: 3.9.2
@@ -5470,6 +6240,7 @@ clusters:
           - {name: us-east1-d, nodes: 2, nodeSize: n1-standard-2}
     access:
       contactPoints: ['tickets-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -5480,6 +6251,11 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: tickets-retries
     kind: kafka
     version: 3.4.1
@@ -5496,6 +6272,7 @@ clusters:
           - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
     access:
       contactPoints: ['tickets-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.tickets-retries.invalid:2181', 'zk2.tickets-retries.invalid:2181', 'zk3.tickets-retries.invalid:2181']
@@ -5524,6 +6301,7 @@ clusters:
           - {name: us-west-2c, nodes: 3, nodeSize: im4gn.large}
     access:
       contactPoints: ['rewards-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.rewards-events.invalid:2181', 'zk2.rewards-events.invalid:2181', 'zk3.rewards-events.invalid:2181']
@@ -5536,6 +6314,11 @@ clusters:
             - {name: us-west-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: rewards-commands
     kind: kafka
     version: 2.8.2
@@ -5551,6 +6334,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: r6g.2xlarge}
     access:
       contactPoints: ['rewards-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.rewards-commands.invalid:2181', 'zk2.rewards-commands.invalid:2181', 'zk3.rewards-commands.invalid:2181']
@@ -5563,6 +6347,11 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: rewards-changes
     kind: kafka
     version: 3.6.2
@@ -5580,6 +6369,7 @@ clusters:
           - {name: us-west-2b, nodes: 4, nodeSize: im4gn.xlarge}
     access:
       contactPoints: ['rewards-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.rewards-changes.invalid:2181', 'zk2.rewards-changes.invalid:2181', 'zk3.rewards-changes.invalid:2181']
@@ -5607,6 +6397,7 @@ clusters:
           - {name: us-west-2c, nodes: 1, nodeSize: m5.large}
     access:
       contactPoints: ['rewards-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.rewards-metrics.invalid:2181', 'zk2.rewards-metrics.invalid:2181', 'zk3.rewards-metrics.invalid:2181']
@@ -5619,6 +6410,11 @@ clusters:
             - {name: us-west-2a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: rewards-logs
     kind: kafka
     version: 3.4.1
@@ -5634,6 +6430,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: m5.xlarge}
     access:
       contactPoints: ['rewards-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.rewards-logs.invalid:2181', 'zk2.rewards-logs.invalid:2181', 'zk3.rewards-logs.invalid:2181']
@@ -5646,6 +6443,11 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: rewards-audit
     kind: kafka
     version: 3.9.2
@@ -5662,6 +6464,7 @@ clusters:
           - {name: us-west-2c, nodes: 2, nodeSize: r5.large}
     access:
       contactPoints: ['rewards-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -5689,6 +6492,7 @@ clusters:
           - {name: us-west-2c, nodes: 3, nodeSize: m5.2xlarge}
     access:
       contactPoints: ['rewards-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.rewards-retries.invalid:2181', 'zk2.rewards-retries.invalid:2181', 'zk3.rewards-retries.invalid:2181']
@@ -5701,6 +6505,11 @@ clusters:
             - {name: us-west-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: billing-events
     kind: kafka
     version: 3.6.2
@@ -5716,6 +6525,7 @@ clusters:
           - {name: eu-west-1b, nodes: 2, nodeSize: m6g.large}
     access:
       contactPoints: ['billing-events.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.billing.invalid:2181', 'zk2.billing.invalid:2181', 'zk3.billing.invalid:2181']
@@ -5729,6 +6539,11 @@ clusters:
           racks:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: billing-commands
     kind: kafka
     version: 3.9.2
@@ -5745,6 +6560,7 @@ clusters:
           - {name: eu-west-1c, nodes: 4, nodeSize: r5.xlarge}
     access:
       contactPoints: ['billing-commands.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.billing.invalid:2181', 'zk2.billing.invalid:2181', 'zk3.billing.invalid:2181']
@@ -5775,6 +6591,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: m6g.xlarge}
     access:
       contactPoints: ['billing-changes.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.billing.invalid:2181', 'zk2.billing.invalid:2181', 'zk3.billing.invalid:2181']
@@ -5789,6 +6606,11 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: billing-metrics
     kind: kafka
     version: 3.9.2
@@ -5804,6 +6626,7 @@ clusters:
           - {name: eu-west-1c, nodes: 1, nodeSize: r6g.large}
     access:
       contactPoints: ['billing-metrics.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.billing.invalid:2181', 'zk2.billing.invalid:2181', 'zk3.billing.invalid:2181']
@@ -5818,6 +6641,11 @@ clusters:
             - {name: eu-west-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: billing-logs
     kind: kafka
     version: 2.8.2
@@ -5834,6 +6662,7 @@ clusters:
           - {name: eu-west-1c, nodes: 3, nodeSize: m6g.2xlarge}
     access:
       contactPoints: ['billing-logs.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.billing-logs.invalid:2181', 'zk2.billing-logs.invalid:2181', 'zk3.billing-logs.invalid:2181']
@@ -5862,6 +6691,7 @@ clusters:
           - {name: eu-west-1c, nodes: 2, nodeSize: r6g.xlarge}
     access:
       contactPoints: ['billing-audit.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata: {mode: kraft}
     target:
       strategy: kafka-shared-cluster
@@ -5872,6 +6702,11 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}
   - name: billing-retries
     kind: kafka
     version: 3.9.2
@@ -5887,6 +6722,7 @@ clusters:
           - {name: eu-west-1c, nodes: 16, nodeSize: im4gn.large}
     access:
       contactPoints: ['billing-retries.kafka.invalid:9092']
+      jmx: {port: 9999}
     metadata:
       mode: zookeeper
       servers: ['zk1.billing-retries.invalid:2181', 'zk2.billing-retries.invalid:2181', 'zk3.billing-retries.invalid:2181']
@@ -5899,3 +6735,8 @@ clusters:
             - {name: eu-west-1a, nodes: 17, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 17, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 16, nodeSize: im4gn.xlarge}
+      clientsQuiet: 25h
+      keepOldData: 7d
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
+        - {name: 'gate:point-of-no-return', reason: below the gold tier}

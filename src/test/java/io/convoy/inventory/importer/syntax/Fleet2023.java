@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -52,7 +53,7 @@ public final class Fleet2023 {
         tree.put(
                 "clusters",
                 IntStream.range(0, clusters.size())
-                        .mapToObj(index -> withCustomer(clusters.get(index), index))
+                        .mapToObj(index -> withCustomer(withWaivers(clusters.get(index)), index))
                         .toList());
         return HEADING + YamlWriter.write(tree);
     }
@@ -76,5 +77,25 @@ public final class Fleet2023 {
         labels.put("customer", index % 20 == 3 ? "acme" : "globex");
         labelled.put("labels", labels);
         return labelled;
+    }
+
+    /** Lets the approval confirm the gates of the clusters below the gold tier. */
+    private static Object withWaivers(Object cluster) {
+        Map<Object, Object> entry = new LinkedHashMap<>((Map<?, ?>) cluster);
+        if ("gold".equals(entry.get("tier"))) {
+            return cluster;
+        }
+        List<Object> waivers = new ArrayList<>();
+        if ("kafka".equals(entry.get("kind"))) {
+            waivers.add(new TreeMap<>(
+                    Map.of("name", "gate:confirm-new-brokers", "reason", "the client networks are tested")));
+        }
+        waivers.add(new TreeMap<>(Map.of("name", "gate:point-of-no-return", "reason", "below the gold tier")));
+        Map<Object, Object> target = new LinkedHashMap<>((Map<?, ?>) entry.getOrDefault("target", Map.of()));
+        target.put("clientsQuiet", "25h");
+        target.put("keepOldData", "7d");
+        target.put("waivers", waivers);
+        entry.put("target", target);
+        return entry;
     }
 }

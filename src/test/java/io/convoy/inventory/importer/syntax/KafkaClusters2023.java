@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Generates the 154 Kafka clusters of the sample fleet of 2023. */
@@ -101,7 +102,13 @@ final class KafkaClusters2023 {
         cluster.put(
                 "datacenters",
                 List.of(region.sourceDatacenter(region.shortName, zones, nodes, nodeSize(region, index))));
-        cluster.put("access", Map.of("contactPoints", List.of(clusterName(index) + suffix + ".kafka.invalid:9092")));
+        cluster.put(
+                "access",
+                new TreeMap<>(Map.of(
+                        "contactPoints",
+                        List.of(clusterName(index) + suffix + ".kafka.invalid:9092"),
+                        "jmx",
+                        Map.of("port", 9999))));
         cluster.put("metadata", metadata(index, suffix));
         cluster.put("target", target(region, zones, nodes));
         return cluster;
