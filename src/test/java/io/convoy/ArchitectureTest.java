@@ -67,7 +67,7 @@ class ArchitectureTest {
             engine.cassandra    common audit inventory migration
             engine.kafka        common audit inventory migration
             engine.k8ssandra    common audit inventory migration
-            program.rules       common.base inventory
+            program.rules       common.base inventory migration.execution.run migration.plan.model
             program.simulation  common.base audit.log inventory migration.execution migration.plan.model program.rules
             """);
 

@@ -19,6 +19,7 @@ import io.convoy.migration.execution.store.ConfirmationStore;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.RunTriggers;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.review.PlanRevision;
@@ -148,13 +149,22 @@ class HistoryWriter {
                     Actor.CONVOY,
                     "step.begun",
                     Map.of(
-                            "step", step.id().value(),
-                            "direction", Direction.FORWARD.name(),
-                            "attempt", 1,
-                            "interruptible", step.apply().canBeInterrupted(),
-                            "passesReturn", step.apply() instanceof GeneralStep.PointOfNoReturn,
-                            "expected", step.expected().toSeconds(),
-                            "longest", step.expected().toSeconds()));
+                            "step",
+                            step.id().value(),
+                            "direction",
+                            Direction.FORWARD.name(),
+                            "attempt",
+                            1,
+                            "interruptible",
+                            step.apply().canBeInterrupted(),
+                            "copy",
+                            CopySteps.includes(step),
+                            "passesReturn",
+                            step.apply() instanceof GeneralStep.PointOfNoReturn,
+                            "expected",
+                            step.expected().toSeconds(),
+                            "longest",
+                            step.expected().toSeconds()));
         }
 
         private void finish(PlannedStep step, Event event) {

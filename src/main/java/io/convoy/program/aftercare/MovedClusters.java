@@ -67,7 +67,7 @@ class MovedClusters {
     Optional<String> findWithholdReason(Run run, Instant now) {
         return runs.findActiveRun(run.cluster())
                 .map(active -> "Run " + active.id() + " is changing the cluster")
-                .or(() -> StepAdmission.findWithholdReason(
+                .or(() -> StepAdmission.findInterruption(
                                 rosterCache.memberOf(run, rosterCache.current()),
                                 holds.listHolds(),
                                 INTERRUPTIBLE_WORK,

@@ -20,7 +20,10 @@ final class RecordedCalendarReader {
     private RecordedCalendarReader() {}
 
     static RecordedWindow readWindow(JsonNode window) {
-        return new RecordedWindow(RecordedProgramReader.readSelector(window.path("select")), readSchedule(window));
+        return new RecordedWindow(
+                RecordedProgramReader.readSelector(window.path("select")),
+                readSchedule(window),
+                window.path("work").asText().equals("copy"));
     }
 
     static RecordedChangeFreeze readFreeze(JsonNode freeze) {

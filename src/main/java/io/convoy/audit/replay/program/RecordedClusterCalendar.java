@@ -14,17 +14,22 @@ import java.util.Optional;
 /**
  * The maintenance windows and change freezes that apply to one cluster, according to the migration schedule recorded in
  * the audit log.
+ *
+ * @param isForCopy whether copy windows count
  */
-public record RecordedClusterCalendar(List<RecordedWindow> windows, List<RecordedChangeFreeze> freezes) {
+public record RecordedClusterCalendar(
+        List<RecordedWindow> windows, List<RecordedChangeFreeze> freezes, boolean isForCopy) {
 
-    public static RecordedClusterCalendar of(RecordedProgram program, RecordedClusterAttributes cluster) {
+    public static RecordedClusterCalendar of(
+            RecordedProgram program, RecordedClusterAttributes cluster, boolean isForCopy) {
         return new RecordedClusterCalendar(
                 program.windows().stream()
                         .filter(window -> window.selector().matches(cluster))
                         .toList(),
                 program.freezes().stream()
                         .filter(freeze -> freeze.selector().matches(cluster))
-                        .toList());
+                        .toList(),
+                isForCopy);
     }
 
     /**
@@ -61,6 +66,7 @@ public record RecordedClusterCalendar(List<RecordedWindow> windows, List<Recorde
 
     private Optional<Instant> findWindowEnd(Instant at) {
         return windows.stream()
+                .filter(window -> isForCopy || !window.isOnlyForCopies())
                 .flatMap(window -> window.schedule().findOpeningAt(at).stream())
                 .map(TimeInterval::to)
                 .max(Comparator.naturalOrder());

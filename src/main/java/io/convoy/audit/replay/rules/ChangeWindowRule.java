@@ -17,7 +17,7 @@ import java.util.Optional;
  * Checks that runs and their steps, except undo steps, start inside a maintenance window and outside every change
  * freeze. An uninterruptible step must also fit into the rest of the window. Its length is taken as the longer of its
  * expected and P90 durations in the audit entry. A step that stops clients needs room for all steps until they
- * have started again, and those steps are exempt.
+ * have started again, and those steps are exempt. A copy window counts only for a step that is recorded as a copy.
  */
 final class ChangeWindowRule implements HistoryRule {
 
@@ -78,7 +78,9 @@ final class ChangeWindowRule implements HistoryRule {
             RecordedClusterAttributes cluster,
             HistoryEvent event,
             ReplayState state) {
-        RecordedClusterCalendar calendar = RecordedClusterCalendar.of(state.program(), cluster);
+        boolean isCopy = event.details().path("copy").asBoolean()
+                && RecordedDowntime.of(event).isEmpty();
+        RecordedClusterCalendar calendar = RecordedClusterCalendar.of(state.program(), cluster, isCopy);
         Instant earliestDecisionTime = event.at().minus(GracePeriods.DECISION);
         Optional<String> closedReason = calendar.findClosedReason(event.at(), length);
         return closedReason

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** A maintenance window, as recorded in the audit log: the clusters to which it applies, and when it is open. */
-public record RecordedWindow(RecordedSelector selector, WindowSchedule schedule) {
+public record RecordedWindow(RecordedSelector selector, WindowSchedule schedule, boolean isOnlyForCopies) {
 
     /** Determines when a window is open. */
     public interface WindowSchedule {

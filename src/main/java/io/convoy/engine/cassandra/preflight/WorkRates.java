@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.inventory.model.Datacenter;
+import io.convoy.migration.plan.model.DataWork;
 import io.convoy.migration.plan.model.PlannedNode;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -38,8 +39,8 @@ public record WorkRates(
      * inter_dc_stream_throughput_outbound}). The other values were measured on small nodes and rounded up.
      */
     public static final WorkRates DEFAULT = new WorkRates(
-            ByteSize.parse("24MiB"),
-            ByteSize.parse("32MiB"),
+            DataWork.REBUILD.defaultRate(),
+            DataWork.PASS.defaultRate(),
             Duration.ofSeconds(5),
             Duration.ofMinutes(2),
             Duration.ofSeconds(30),
@@ -153,7 +154,7 @@ public record WorkRates(
 
     /** Adds a quarter to the time for reading, because nodes stream differences and wait for their sources. */
     public Duration estimatePulls(long bytesPerNode) {
-        return computeTransferTime(bytesPerNode + bytesPerNode / 4, validationRate);
+        return computeTransferTime(DataWork.PASS.addOverhead(bytesPerNode), validationRate);
     }
 
     /** Estimates the passes of all the plan's datacenters, which run side by side. */
@@ -183,8 +184,7 @@ public record WorkRates(
     }
 
     /**
-     * Estimates the time to read all SSTables once, which is taken to be four times as fast as building Merkle trees of
-     * their rows. The racks take turns.
+     * Estimates the time to read all SSTables once. The racks take turns.
      */
     public Duration estimateFileCheck(DatacenterMigration migration) {
         long racks = migration.sourceNodes().stream()
@@ -193,7 +193,7 @@ public record WorkRates(
                 .count();
         return roundLongDuration(max(
                 MIN_REBUILD_DURATION,
-                computeTransferTime(racks * bytesPerSourceNode(migration), new ByteSize(4 * validationRate.bytes()))));
+                computeTransferTime(racks * bytesPerSourceNode(migration), DataWork.FILE_CHECK.defaultRate())));
     }
 
     private static long bytesPerSourceNode(DatacenterMigration migration) {

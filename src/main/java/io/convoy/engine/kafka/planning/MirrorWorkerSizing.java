@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
+import io.convoy.migration.plan.model.DataWork;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import java.time.Duration;
@@ -27,7 +28,7 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize, B
      * The assumed throughput of one worker. It is conservative, because a worker decompresses and recompresses every
      * record.
      */
-    private static final ByteSize BYTES_PER_SECOND = ByteSize.parse("20MiB");
+    private static final ByteSize BYTES_PER_SECOND = DataWork.MIRROR.defaultRate();
 
     private static final Duration STARTUP_TIME = Duration.ofMinutes(1);
     private static final long BYTES_PER_DAY =

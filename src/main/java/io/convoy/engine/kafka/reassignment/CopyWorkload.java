@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.reassignment;
 
 import io.convoy.engine.kafka.model.BrokerId;
+import io.convoy.migration.plan.model.DataWork;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -57,7 +58,7 @@ public record CopyWorkload(long crossSiteBytes, long localBytes, long leaderChan
      * peers, for the next poll and for restarts. The elections come on top, because small partitions move last.
      */
     public Duration estimateAt(CopyRates rates) {
-        return Duration.ofSeconds(computeCopySeconds(rates) * 5 / 4 + leaderChanges);
+        return Duration.ofSeconds(DataWork.REASSIGNMENT.addOverhead(computeCopySeconds(rates)) + leaderChanges);
     }
 
     private long computeCopySeconds(CopyRates rates) {

@@ -4,6 +4,7 @@ import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.kafka.reassignment.CopyRates;
 import io.convoy.engine.kafka.reassignment.CopyWorkload;
+import io.convoy.migration.plan.model.DataWork;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import java.time.Duration;
@@ -17,8 +18,8 @@ import java.util.TreeMap;
  */
 record LinkThroughput(SharedClusterMigration migration) {
 
-    /** The assumed bytes per second of an unconstrained broker: about half of a gigabit link. */
-    private static final long DEFAULT_RATE = ByteSize.parse("50MiB").bytes();
+    /** The assumed bytes per second of an unconstrained broker. */
+    private static final long DEFAULT_RATE = DataWork.REASSIGNMENT.defaultRate().bytes();
 
     /** The size up to which Linux grows a socket buffer automatically by default. */
     private static final long AUTO_TUNED_BUFFER_BYTES = ByteSize.parse("4MiB").bytes();

@@ -44,10 +44,9 @@ public record UpcomingStep(
         if (downtime.isPresent()) {
             return areClientsDown ? WorkInFlight.STOPPED_CLIENTS : WorkInFlight.NONE;
         }
-        if (begun && !isWayBack() && planned.apply().isWatch()) {
-            return WorkInFlight.WATCH;
-        }
-        return begun && !planned.apply().canBeInterrupted() ? WorkInFlight.OPERATION : WorkInFlight.NONE;
+        return !begun || (isWayBack() && planned.apply().isWatch())
+                ? WorkInFlight.NONE
+                : WorkInFlight.of(planned.apply());
     }
 
     /** Returns the work that the handler may have in flight. A rollback tries nothing, because the clients know the old side. */

@@ -31,6 +31,7 @@ import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.FiredTrigger;
 import io.convoy.migration.execution.triggers.RunTriggers;
+import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.WorkInFlight;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -233,7 +234,8 @@ public class RunLedger {
     /**
      * Returns the audit details of a step's start. {@code expected} and {@code longest} are its expected and
      * 90th-percentile durations in seconds. {@code passesReturn} marks the step after which the run cannot be rolled
-     * back. {@code downtime} describes the client downtime to which the step belongs, if any.
+     * back. {@code downtime} describes the client downtime to which the step belongs, if any. {@code copy} marks
+     * a step that a copy window allows.
      */
     private Map<String, ?> stepBegunDetails(ClaimContext context, Attempt attempt) {
         UpcomingStep upcomingStep = context.upcomingStep();
@@ -246,6 +248,9 @@ public class RunLedger {
                 "passesReturn", upcomingStep.passesPointOfNoReturn(),
                 "expected", plannedStep.expected().toSeconds(),
                 "longest", upcomingStep.longest().toSeconds()));
+        if (CopySteps.includes(plannedStep)) {
+            details.put("copy", true);
+        }
         List<PlannedStep> steps = context.plan().steps();
         upcomingStep
                 .downtime()

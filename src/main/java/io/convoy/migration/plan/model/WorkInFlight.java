@@ -10,5 +10,13 @@ public enum WorkInFlight {
     /** Clients that were asked to stop, and have not started again. */
     STOPPED_CLIENTS,
     /** A change that is being tried on some clients, and must be reversed if they stop. */
-    CLIENT_TRIAL
+    CLIENT_TRIAL;
+
+    /** Returns what a step has in flight from its start to its end, going forwards and outside a downtime. */
+    public static WorkInFlight of(Step step) {
+        if (step.isWatch()) {
+            return WATCH;
+        }
+        return step.canBeInterrupted() ? NONE : OPERATION;
+    }
 }

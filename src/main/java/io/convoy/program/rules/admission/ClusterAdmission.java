@@ -143,9 +143,6 @@ public final class ClusterAdmission {
     }
 
     static Optional<WithholdReason> checkWindow(ProgramMember member, Instant now) {
-        return member.open().isOpenFor(Duration.ZERO, now)
-                ? Optional.empty()
-                : Optional.of(
-                        new WithholdReason.Closed(Duration.ZERO, member.open().findNextOpening(Duration.ZERO, now)));
+        return WithholdReason.Closed.check(member.open(), Duration.ZERO, now);
     }
 }

@@ -1,5 +1,8 @@
 package io.convoy.program.rules.admission;
 
+import io.convoy.migration.execution.run.InterruptionCause;
+import io.convoy.migration.execution.run.PollMode;
+import io.convoy.migration.plan.model.WorkInFlight;
 import io.convoy.program.rules.model.ProgramMember;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +19,7 @@ import java.util.Optional;
  * does not stop a rollback.
  * <li>A cutover does not begin before its agreed date.
  * <li>Except in a rollback, a step needs an open maintenance window. If the step cannot be interrupted, the window must
- * stay open for the step's 90th-percentile duration.
+ * stay open for the step's 90th-percentile duration. A copy window counts only for copies, file checks and passes.
  * <li>Limits on the number of clusters past their point of no return are checked when a cluster is about to pass that
  * point.
  * </ol>
@@ -25,15 +28,16 @@ public final class StepAdmission {
 
     private StepAdmission() {}
 
-    /**
-     * Returns why the step must wait, or empty if it may proceed. The reason is a hold (a pause put on the cluster), an
-     * agreed cutover date that has not come, or a closed maintenance window.
-     */
-    public static Optional<WithholdReason> findWithholdReason(
-            ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {
-        return nextStep.started() && !nextStep.interruptible()
-                ? Optional.empty()
-                : findInterruption(member, holds, nextStep, now);
+    /** Returns why a run with this work in flight makes no progress. The runner reaches the same result from its interruptions. */
+    public static Optional<WithholdReason> findReasonToRest(
+            ProgramMember member, List<Hold> holds, NextStep nextStep, WorkInFlight work, Instant now) {
+        return findInterruption(member, holds, nextStep, now)
+                .filter(reason -> causeOf(reason).selectMode(work) == PollMode.OBSERVE);
+    }
+
+    /** Classifies a result of {@link #findInterruption}. */
+    public static InterruptionCause causeOf(WithholdReason reason) {
+        return reason instanceof WithholdReason.Closed ? InterruptionCause.CLOSED_WINDOW : InterruptionCause.SCHEDULE;
     }
 
     /** Returns why the step must start nothing new, whether or not it has work in flight. */
@@ -81,9 +85,6 @@ public final class StepAdmission {
     private static Optional<WithholdReason> checkWindow(ProgramMember member, NextStep nextStep, Instant now) {
         Duration requiredOpenTime =
                 nextStep.interruptible() || nextStep.started() ? Duration.ZERO : nextStep.p90Duration();
-        return member.open().isOpenFor(requiredOpenTime, now)
-                ? Optional.empty()
-                : Optional.of(new WithholdReason.Closed(
-                        requiredOpenTime, member.open().findNextOpening(requiredOpenTime, now)));
+        return WithholdReason.Closed.check(member.openFor(nextStep.isCopyStep()), requiredOpenTime, now);
     }
 }

@@ -5,6 +5,7 @@ import io.convoy.common.base.Reason;
 import io.convoy.program.rules.model.Wave;
 import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.rules.windows.AgreedCutover;
+import io.convoy.program.rules.windows.OpenTimes;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -145,13 +146,22 @@ public sealed interface WithholdReason {
     record TooManyFailures(Reason reason) implements WithholdReason {}
 
     /** None of the cluster's maintenance windows is open, or none stays open long enough for the next step. */
-    record Closed(java.time.Duration requiredOpenTime, Optional<Instant> releaseTime) implements WithholdReason {
+    record Closed(java.time.Duration requiredOpenTime, Optional<Instant> releaseTime, boolean excludesCopyWindows)
+            implements WithholdReason {
+        static Optional<WithholdReason> check(OpenTimes open, java.time.Duration requiredOpenTime, Instant now) {
+            return open.isOpenFor(requiredOpenTime, now)
+                    ? Optional.empty()
+                    : Optional.of(new Closed(
+                            requiredOpenTime, open.findNextOpening(requiredOpenTime, now), open.excludesCopyWindows()));
+        }
+
         @Override
         public Reason reason() {
+            String closed =
+                    excludesCopyWindows ? "None of its windows for all work is open" : "None of its windows is open";
             String problem = requiredOpenTime.isZero()
-                    ? "None of its windows is open"
-                    : "None of its windows is open for the " + DurationText.format(requiredOpenTime)
-                            + " that the next step may take";
+                    ? closed
+                    : closed + " for the " + DurationText.format(requiredOpenTime) + " that the next step may take";
             return releaseTime.isPresent()
                     ? Reason.of(problem + "; the next one opens at " + releaseTime.get())
                     : new Reason(problem + ", and none is planned", "add one that is long enough");

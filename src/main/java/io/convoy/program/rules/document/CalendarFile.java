@@ -10,6 +10,7 @@ import io.convoy.program.rules.selection.Selector;
 import io.convoy.program.rules.windows.ChangeFreeze;
 import io.convoy.program.rules.windows.Span;
 import io.convoy.program.rules.windows.Window;
+import io.convoy.program.rules.windows.WindowWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -218,7 +219,11 @@ public final class CalendarFile {
         if (spans.size() > MAX_OCCURRENCES) {
             throw Refusal.invalid("The calendar's events last so long that no window can hold them", List.of());
         }
-        windows.add(Window.ofSpans(name, selector, Window.DEFAULT_ZONE, spans));
+        // A calendar that is imported again must not turn a copy window into one for cutovers.
+        Optional<WindowWork> work = program.extractCalendar(name).windows().stream()
+                .flatMap(window -> window.work().stream())
+                .findFirst();
+        windows.add(Window.ofSpans(name, selector, Window.DEFAULT_ZONE, spans, work));
         return baseProgram.withWindowsAndFreezes(windows, baseProgram.freezes());
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param placeInWave the zero-based index within its wave
  * @param afterGroups the groups of clusters that it waits for, as indexes in {@code ProgramRoster.prerequisiteGroups()}
  * @param shares how much of each concurrency limit it uses while migrating
- * @param open the times at which it may be worked on
+ * @param open the times at which all work is allowed
  * @param agreed the times of its agreed cutover, if it has one
  */
 public record ProgramMember(
@@ -38,6 +38,10 @@ public record ProgramMember(
      */
     public boolean isPilot() {
         return placeInWave < wave.pilotCount();
+    }
+
+    public OpenTimes openFor(boolean isCopyStep) {
+        return isCopyStep ? open.forCopies() : open;
     }
 
     public io.convoy.common.base.ClusterName cluster() {

@@ -10,8 +10,7 @@ import java.util.Optional;
 /**
  * The times at which a cluster may be worked on: during any of its maintenance windows, or always if it has none, but
  * never during one of its change freezes.
- *
- * <p>Searches reach {@value #HORIZON_DAYS} days ahead. The allowed periods are computed on demand and cached.
+ * <p>Copy windows count only in {@link #forCopies()}. Searches reach {@value #HORIZON_DAYS} days ahead. The allowed periods are computed on demand and cached.
  */
 public final class OpenTimes {
 
@@ -28,6 +27,8 @@ public final class OpenTimes {
 
     private final List<Window> windows;
     private final List<Span> freezes;
+    private final boolean hasWindows;
+    private final Optional<OpenTimes> withCopyWindows;
     private volatile CachedSpans cache;
 
     /** The periods in which work is allowed, computed for the range from {@code since} to {@code until}. */
@@ -39,12 +40,22 @@ public final class OpenTimes {
     }
 
     OpenTimes(List<Window> windows, List<ChangeFreeze> freezes) {
-        this.windows = List.copyOf(windows);
+        this(windows, freezes, false);
+    }
+
+    private OpenTimes(List<Window> windows, List<ChangeFreeze> freezes, boolean isForCopies) {
+        this.windows = windows.stream()
+                .filter(window -> isForCopies || window.allowsAllWork())
+                .toList();
+        hasWindows = !windows.isEmpty();
+        withCopyWindows = this.windows.size() == windows.size()
+                ? Optional.empty()
+                : Optional.of(new OpenTimes(windows, freezes, true));
         this.freezes = freezes.stream()
                 .map(ChangeFreeze::span)
                 .sorted(Comparator.comparing(Span::from))
                 .toList();
-        cache = this.windows.isEmpty()
+        cache = windows.isEmpty()
                 ? new CachedSpans(
                         Instant.MIN, Instant.MAX, subtractFreezes(List.of(new Span(Instant.MIN, Instant.MAX))))
                 : new CachedSpans(Instant.MAX, Instant.MIN, List.of());
@@ -96,7 +107,16 @@ public final class OpenTimes {
     }
 
     public boolean isAlways() {
-        return windows.isEmpty() && freezes.isEmpty();
+        return !hasWindows && freezes.isEmpty();
+    }
+
+    /** Returns the times at which the cluster's data may be copied and checked. */
+    public OpenTimes forCopies() {
+        return withCopyWindows.orElse(this);
+    }
+
+    public boolean excludesCopyWindows() {
+        return withCopyWindows.isPresent();
     }
 
     /** Returns the index of the first span that has not ended, by binary search. */

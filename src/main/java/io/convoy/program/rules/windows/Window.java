@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param spans individual openings in local time, such as {@code 2026-12-01T22:00/2026-12-02T04:00}
  * @param calendar the calendar that the window was imported from, or empty if it was written by hand
  * @param throttle the bytes per second and node that replace the plan's throttle while this window is open
+ * @param work what the window allows; the default is all work
  */
 public record Window(
         String name,
@@ -49,7 +50,8 @@ public record Window(
         Optional<Duration> lasts,
         List<String> spans,
         Optional<String> calendar,
-        Optional<ByteSize> throttle) {
+        Optional<ByteSize> throttle,
+        Optional<WindowWork> work) {
 
     public static final ZoneId DEFAULT_ZONE = ZoneId.of("UTC");
 
@@ -102,6 +104,10 @@ public record Window(
         Instant earliestStart = now.minus(lasts.orElse(MAX_LENGTH).plusDays(1));
         return openingsBetween(earliestStart, now.plusSeconds(1)).stream()
                 .anyMatch(opening -> !now.isBefore(opening.from()) && now.isBefore(opening.to()));
+    }
+
+    boolean allowsAllWork() {
+        return work.orElse(WindowWork.ALL) == WindowWork.ALL;
     }
 
     boolean appliesTo(SchedulingSubject subject) {
@@ -157,7 +163,8 @@ public record Window(
     /**
      * Creates a maintenance window that is open during the given periods, which are the events of an imported calendar.
      */
-    public static Window ofSpans(String name, Optional<Selector> select, ZoneId zone, List<String> spans) {
+    public static Window ofSpans(
+            String name, Optional<Selector> select, ZoneId zone, List<String> spans, Optional<WindowWork> work) {
         return new Window(
                 name,
                 select,
@@ -169,7 +176,8 @@ public record Window(
                 Optional.empty(),
                 spans,
                 Optional.of(name),
-                Optional.empty());
+                Optional.empty(),
+                work);
     }
 
     private List<Span> dailyOpenings(Instant since, Instant until) {

@@ -5,6 +5,7 @@ import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.UpcomingStep;
 import io.convoy.migration.execution.store.Amendment;
 import io.convoy.migration.execution.store.AmendmentStore;
 import io.convoy.migration.execution.store.RunReport;
@@ -63,10 +64,10 @@ public class NextStepReader {
             Instant now) {
         boolean passesPointOfNoReturn = run.state().currentDirection() == RunState.Direction.FORWARD
                 && current.planned().apply() instanceof GeneralStep.PointOfNoReturn;
-        NextStep nextStep = describe(run, steps, current);
-        boolean isWatching = nextStep.started() && current.planned().apply().isWatch();
-        return StepAdmission.findWithholdReason(member, holds, nextStep, now)
-                .filter(reason -> !(isWatching && reason instanceof WithholdReason.Closed))
+        UpcomingStep upcoming = describe(run, steps, current);
+        NextStep nextStep =
+                NextStep.of(upcoming, beginsCutover(steps, current.planned()), calibrator.current()::p90Duration);
+        return StepAdmission.findReasonToRest(member, holds, nextStep, upcoming.workInFlight(), now)
                 .or(() -> findAmendment(run))
                 .or(() -> passesPointOfNoReturn && !nextStep.started() ? findReachedLimit(member) : Optional.empty())
                 .or(() -> passesPointOfNoReturn
@@ -93,21 +94,19 @@ public class NextStepReader {
                 : Optional.empty();
     }
 
-    private NextStep describe(Run run, List<RunReport.StepReport> steps, RunReport.StepReport current) {
+    private UpcomingStep describe(Run run, List<RunReport.StepReport> steps, RunReport.StepReport current) {
         RunState.Direction direction = run.state().currentDirection();
-        NextStep step = new NextStep(
-                current.planned().apply().canBeInterrupted(),
+        int index = steps.indexOf(current);
+        Optional<ClientDowntime> downtime = ClientDowntime.findAt(
+                steps.stream().map(RunReport.StepReport::planned).toList(), index);
+        return new UpcomingStep(
+                current.planned(),
+                direction,
                 current.attempts().stream().anyMatch(attempt -> attempt.isOpen() && attempt.direction() == direction),
                 calibrator.current().p90Duration(current.planned().expected()),
-                direction == RunState.Direction.BACK,
-                beginsCutover(steps, current.planned()));
-        int index = steps.indexOf(current);
-        return ClientDowntime.findAt(
-                        steps.stream().map(RunReport.StepReport::planned).toList(), index)
-                .map(downtime -> step.inDowntime(
-                        downtime.isUnderWay(index, direction, current.attempts()),
-                        calibrator.current().p90Duration(downtime.expected())))
-                .orElse(step);
+                downtime,
+                downtime.filter(found -> found.isUnderWay(index, direction, current.attempts()))
+                        .isPresent());
     }
 
     /**

@@ -65,7 +65,7 @@ class ProgramStartPermission implements StartPermission {
                         .isPresent()
                 && NextStepReader.beginsCutover(runs.listSteps(run), upcomingStep.planned());
         Optional<Interruption> scheduled = StepAdmission.findInterruption(
-                        member, holds.listHolds(), toNextStep(upcomingStep, beginsCutover), now)
+                        member, holds.listHolds(), NextStep.of(upcomingStep, beginsCutover, this::estimateP90), now)
                 .map(StepInterruptions::toInterruption);
         if (scheduled.isPresent() && !upcomingStep.areClientsDown()) {
             return scheduled;
@@ -98,22 +98,5 @@ class ProgramStartPermission implements StartPermission {
     @Override
     public Duration estimateP90(Duration expected) {
         return calibrator.current().p90Duration(expected);
-    }
-
-    /**
-     * Extracts what the scheduling rules need to know about a step. {@code longest()} is its 90th-percentile duration,
-     * and {@code isWayBack()} is true during a rollback.
-     */
-    private NextStep toNextStep(UpcomingStep upcomingStep, boolean beginsCutover) {
-        NextStep step = new NextStep(
-                upcomingStep.planned().apply().canBeInterrupted(),
-                upcomingStep.begun(),
-                upcomingStep.longest(),
-                upcomingStep.isWayBack(),
-                beginsCutover);
-        return upcomingStep
-                .downtime()
-                .map(downtime -> step.inDowntime(upcomingStep.areClientsDown(), estimateP90(downtime.expected())))
-                .orElse(step);
     }
 }

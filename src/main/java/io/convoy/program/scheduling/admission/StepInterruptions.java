@@ -6,6 +6,7 @@ import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.program.rules.admission.HoldScope;
+import io.convoy.program.rules.admission.StepAdmission;
 import io.convoy.program.rules.admission.WithholdReason;
 
 /** Tells the runner why the program withholds a step, and who may read that. */
@@ -19,7 +20,7 @@ final class StepInterruptions {
             HoldScope scope = held.hold().scope();
             ScheduleCode code = scope.belongsToCheck() ? ScheduleCode.HEALTH_CHECK_FAILING : ScheduleCode.HELD;
             return new Interruption(
-                    InterruptionCause.SCHEDULE,
+                    StepAdmission.causeOf(reason),
                     code.toCondition(scope.value(), text)
                             .withAudience(
                                     scope.cluster().isPresent()
@@ -28,13 +29,13 @@ final class StepInterruptions {
         }
         if (reason instanceof WithholdReason.Closed) {
             return new Interruption(
-                    InterruptionCause.CLOSED_WINDOW,
+                    StepAdmission.causeOf(reason),
                     ScheduleCode.WINDOW_CLOSED
                             .toCondition(text)
                             .withEffect(reason.releaseTime().isPresent() ? Effect.WAIT : Effect.NEED_PERSON));
         }
         if (reason instanceof WithholdReason.AgreedCutoverAhead) {
-            return new Interruption(InterruptionCause.SCHEDULE, ScheduleCode.CUTOVER_DATE_AHEAD.toCondition(text));
+            return new Interruption(StepAdmission.causeOf(reason), ScheduleCode.CUTOVER_DATE_AHEAD.toCondition(text));
         }
         if (reason instanceof WithholdReason.AtLimit) {
             return new Interruption(

@@ -80,6 +80,7 @@ public record ProposalOptions(Optional<Integer> waveSize, List<String> tierOrder
                     Optional.empty(),
                     List.of(),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
         } catch (DateTimeException e) {
             throw refuseHours(text);

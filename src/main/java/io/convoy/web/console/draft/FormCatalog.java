@@ -158,8 +158,10 @@ public record FormCatalog(List<SchedulingSubject> fleet, ZoneId zone) {
      */
     private static List<FormField> listWindowFields(JsonNode window) {
         FormField throttle = FormField.of("throttle", RATE, "Copy rate per node", "The plan's throttle if empty.");
+        FormField work = FormField.of("work", ONE_OF, "Allows", "All work if not set.")
+                .withOptions(Options.of("all", "all work", "copy", "only copies and checks of data"));
         if (window.has("spans")) {
-            return List.of(NAME, TIME_ZONE, throttle, APPLIES_TO);
+            return List.of(NAME, TIME_ZONE, work, throttle, APPLIES_TO);
         }
         if (window.has("cron")) {
             return List.of(
@@ -168,6 +170,7 @@ public record FormCatalog(List<SchedulingSubject> fleet, ZoneId zone) {
                     FormField.of("cron", TEXT, "Opens", "A cron expression with five fields.")
                             .asRequired(),
                     FormField.of("lasts", DURATION, "Lasts", "").asRequired(),
+                    work,
                     throttle,
                     APPLIES_TO);
         }
@@ -183,6 +186,7 @@ public record FormCatalog(List<SchedulingSubject> fleet, ZoneId zone) {
                 FormField.of("from", TIME, "Opens", "").asRequired(),
                 FormField.of("to", TIME, "Closes", "An earlier time means the next day.")
                         .asRequired(),
+                work,
                 throttle,
                 APPLIES_TO);
     }

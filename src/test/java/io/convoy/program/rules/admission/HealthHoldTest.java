@@ -125,7 +125,7 @@ class HealthHoldTest {
     }
 
     private static boolean isHeld(int place, NextStep step) {
-        return StepAdmission.findWithholdReason(
+        return StepAdmission.findInterruption(
                         toRoster("waves: [{name: x, clusters: [a, b]}]")
                                 .members()
                                 .get(place),

@@ -44,7 +44,7 @@ class WithholdReasonTest {
         assertThat(StoredReasons.revealsOtherClusters(held("cluster:orders").description()))
                 .isFalse();
         assertThat(StoredReasons.revealsOtherClusters(
-                        new WithholdReason.Closed(Duration.ofHours(1), Optional.empty()).description()))
+                        new WithholdReason.Closed(Duration.ofHours(1), Optional.empty(), false).description()))
                 .isFalse();
         assertThat(StoredReasons.revealsOtherClusters("Rebuild of 10.0.0.1: 40 of 96 ranges"))
                 .isFalse();

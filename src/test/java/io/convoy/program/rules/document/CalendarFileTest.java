@@ -425,7 +425,8 @@ class CalendarFileTest {
 
     @Test
     void aWindowOfSpansIsReadBackAsItWasWritten() {
-        Window window = Window.ofSpans("one", Optional.empty(), BERLIN, List.of("2026-12-01T22:00/2026-12-02T04:00"));
+        Window window = Window.ofSpans(
+                "one", Optional.empty(), BERLIN, List.of("2026-12-01T22:00/2026-12-02T04:00"), Optional.empty());
         Program program = Program.EMPTY.withWindowsAndFreezes(List.of(window), List.of());
 
         assertThat(ProgramSerializer.parse(ProgramSerializer.toJson(program))).isEqualTo(program);

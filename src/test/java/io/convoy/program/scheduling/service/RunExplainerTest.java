@@ -84,7 +84,7 @@ class RunExplainerTest {
                 new RunState.Waiting(0, Direction.FORWARD, NOW, "closed"),
                 WORK,
                 StepStatus.PENDING,
-                Optional.of(new WithholdReason.Closed(Duration.ZERO, Optional.of(NOW))));
+                Optional.of(new WithholdReason.Closed(Duration.ZERO, Optional.of(NOW), false)));
 
         assertThat(why.moving()).isFalse();
         assertThat(why.keptBy()).contains("CLOSED");

@@ -288,7 +288,7 @@ final class OperatedProgram {
                         Optional.ofNullable(NEEDS.get(activity)).map(need -> new OperatorRequest(need, List.of())),
                         findHold(member)
                                 .or(() -> Optional.<WithholdReason>of(
-                                                new WithholdReason.Closed(Duration.ofDays(9), Optional.empty()))
+                                                new WithholdReason.Closed(Duration.ofDays(9), Optional.empty(), false))
                                         .filter(closed -> activity == Activity.NO_WINDOW))
                                 .filter(reason -> known.isDriven()),
                         Optional.empty(),
