@@ -116,6 +116,7 @@ class ArchitectureTest {
             "program.cost.estimate",
             "program.cost.sizing",
             "program.rules.admission",
+            "program.rules.estimate",
             "program.rules.model",
             "program.simulation.run");
 

@@ -17,7 +17,6 @@ import io.convoy.program.simulation.run.DurationCalibration;
 import io.convoy.program.simulation.run.RandomnessModel;
 import io.convoy.program.simulation.run.Scenario;
 import io.convoy.program.simulation.run.SimulatedRun;
-import io.convoy.program.simulation.run.SimulatedStep;
 import io.convoy.program.simulation.run.SimulationListener;
 import io.convoy.program.simulation.run.Simulator;
 import io.convoy.program.simulation.run.StepSchedule;
@@ -43,7 +42,6 @@ import java.util.stream.Stream;
 record SandboxHistory(List<Event> events) {
 
     private static final long SEED = 1;
-    private static final double P90_FACTOR = 1.4;
 
     /** An event of a cluster's run. {@code step} is an index into the cluster's plan. */
     record Event(Instant at, ProgramMember member, Kind kind, int step) {
@@ -74,7 +72,7 @@ record SandboxHistory(List<Event> events) {
                         member.place(),
                         ClusterProgress.notStarted(Optional.of(Reason.of("It has no plan that can be approved"))));
             } else {
-                schedules.set(member.place(), toSchedule(plan));
+                schedules.set(member.place(), StepSchedule.ofPlan(plan.steps(), member.subject()));
             }
         }
         ProgramSituation situation =
@@ -84,18 +82,6 @@ record SandboxHistory(List<Event> events) {
         Recorder recorder = new Recorder(end);
         Simulator.simulate(new Scenario(roster, schedules, situation, List.of(), randomness), SEED, recorder);
         return new SandboxHistory(recorder.events).withFailure(plans, end).withOpenQuestion(plans);
-    }
-
-    private static StepSchedule toSchedule(ChangePlan plan) {
-        return StepSchedule.of(plan.steps().stream()
-                .map(step -> new SimulatedStep(
-                        step.id().value(),
-                        step.phase(),
-                        step.expected(),
-                        P90_FACTOR,
-                        true,
-                        step.apply() instanceof GeneralStep.PointOfNoReturn))
-                .toList());
     }
 
     /** Returns the waves in which a cluster has started. */

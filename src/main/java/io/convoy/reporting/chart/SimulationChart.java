@@ -1,5 +1,6 @@
 package io.convoy.reporting.chart;
 
+import io.convoy.common.base.StepId;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.model.ProgramMember;
 import io.convoy.program.rules.windows.Span;
@@ -108,13 +109,14 @@ public final class SimulationChart {
      * rollback, {@code attention} is time spent waiting for an operator, and "" is any other waiting time.
      */
     private static String toActivity(String step) {
-        return switch (step) {
-            case "rebuild", "move-partitions" -> "copy";
-            case "verify", "retire" -> step;
-            case "cutover", "move-controllers", "point-of-no-return" -> "cut over";
+        return switch (step.isEmpty() ? step : new StepId(step).word()) {
+            case "rebuild", "move-partitions", "mirror-topics" -> "copy";
+            case "catch-up", "verify-again" -> "verify";
+            case "retire" -> "retire";
+            case "check-files", "provision", "confirm-new-brokers" -> "prepare";
             case "attention", "back" -> "attention or rollback";
             case "" -> "wait";
-            default -> "prepare";
+            default -> "cut over";
         };
     }
 

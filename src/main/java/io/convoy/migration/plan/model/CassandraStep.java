@@ -489,8 +489,8 @@ public sealed interface CassandraStep extends Step {
         }
 
         @Override
-        public boolean isWatch() {
-            return true;
+        public Optional<Duration> findQuietTime() {
+            return Optional.of(apart);
         }
 
         @Override

@@ -171,8 +171,8 @@ public sealed interface KafkaStep extends Step {
         }
 
         @Override
-        public boolean isWatch() {
-            return true;
+        public Optional<Duration> findQuietTime() {
+            return Optional.of(quiet);
         }
 
         @Override

@@ -1,7 +1,9 @@
 package io.convoy.migration.plan.model;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A desired state of a cluster, expressed as plain values. A step does not define how to reach that state; its handler
@@ -29,7 +31,12 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
 
     /** Returns whether this step only watches clients for a quiet time. Once it has begun, it needs no open window. */
     default boolean isWatch() {
-        return false;
+        return findQuietTime().isPresent();
+    }
+
+    /** Returns how long this step must see no client. */
+    default Optional<Duration> findQuietTime() {
+        return Optional.empty();
     }
 
     /** Returns the work that this step may have in flight until its handler has wound down. */

@@ -50,11 +50,10 @@ public enum StepRole {
     }
 
     /**
-     * Returns whether the cutover has begun once a run is in this phase. Some plans have no cutover phase, and neither
-     * have the steps that the forecast assumes for a Kafka cluster without a plan.
+     * Returns whether the cutover has begun once a run is in this phase. Some plans have no cutover phase.
      */
     static boolean impliesCutover(String phase) {
-        return isCutoverPhase(phase) || phase.equals(RETIREMENT_PHASE) || phase.equals("move-controllers");
+        return isCutoverPhase(phase) || phase.equals(RETIREMENT_PHASE);
     }
 
     private static Predicate<PlannedStep> hasId(String regex) {

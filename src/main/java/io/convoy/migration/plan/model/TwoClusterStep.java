@@ -157,8 +157,8 @@ public sealed interface TwoClusterStep extends Step {
      */
     record AwaitQuiet(String datacenter, Duration apart) implements TwoClusterStep {
         @Override
-        public boolean isWatch() {
-            return true;
+        public Optional<Duration> findQuietTime() {
+            return Optional.of(apart);
         }
 
         @Override
@@ -188,8 +188,8 @@ public sealed interface TwoClusterStep extends Step {
      */
     record DrainTopics(String datacenter, Duration apart) implements TwoClusterStep {
         @Override
-        public boolean isWatch() {
-            return true;
+        public Optional<Duration> findQuietTime() {
+            return Optional.of(apart);
         }
 
         @Override

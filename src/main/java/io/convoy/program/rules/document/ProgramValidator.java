@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Validates the limits, selectors, waves and windows of a parsed program (the schedule of a fleet's migration),
@@ -64,8 +65,12 @@ public final class ProgramValidator {
         if (durationModel.nodeBytesPerSecond() < 1) {
             addProblem("/pace/bytesPerSecondPerNode", "The rate must be 1B or more");
         }
-        if (durationModel.preparationTime().isNegative()
-                || durationModel.completionTime().isNegative()) {
+        if (durationModel.answerTime().isNegative()
+                || durationModel.answerTime().compareTo(Duration.ofDays(365)) > 0) {
+            addProblem("/pace/answers", "Write a duration from 0s to 365d");
+        }
+        if (Stream.concat(durationModel.preparation().stream(), durationModel.completion().stream())
+                .anyMatch(Duration::isNegative)) {
             addProblem("/pace", "Preparation and completion cannot be negative");
         }
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param freezes when clusters must not be worked on, even during a window
  * @param dependencies the ordering constraints between clusters
  * @param failures the failures tolerated across all waves before every wave is paused
- * @param pace the duration model for migrations that have no better estimate
+ * @param pace what the program states about the durations of its moves
  * @param hooks the subscribers to the program's events
  * @param deadline the day (UTC) by the end of which all migrations should be complete; it is reported, not enforced
  * @param cutovers the cutover dates that were agreed with the owners of individual clusters

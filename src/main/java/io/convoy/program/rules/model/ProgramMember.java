@@ -1,5 +1,7 @@
 package io.convoy.program.rules.model;
 
+import io.convoy.program.rules.estimate.EstimatedStep;
+import io.convoy.program.rules.selection.DurationModel;
 import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.rules.windows.AgreedCutover;
 import io.convoy.program.rules.windows.OpenTimes;
@@ -38,6 +40,13 @@ public record ProgramMember(
      */
     public boolean isPilot() {
         return placeInWave < wave.pilotCount();
+    }
+
+    /** Adjusts the cluster's steps to the program's pace and to the throttles of its windows. */
+    public List<EstimatedStep> applyPace(List<EstimatedStep> steps, DurationModel pace) {
+        boolean usesCopyWindows = steps.stream().anyMatch(EstimatedStep::isCopyStep);
+        return subject.estimate()
+                .applyPace(steps, pace, openFor(usesCopyWindows).averageThrottle()::applyTo);
     }
 
     public OpenTimes openFor(boolean isCopyStep) {

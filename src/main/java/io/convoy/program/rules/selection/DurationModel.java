@@ -5,38 +5,30 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Estimates the duration of a migration if no plan or history gives a better figure.
+ * What a program states about the pace of its moves. It applies with or without a plan.
  *
- * @param bytesPerSecondPerNode the rate at which a new node receives data; the default is 20 MiB/s
- * @param preparation the time for provisioning, checks and replication changes before streaming; the default is 2 hours
- * @param completion the time after streaming for comparing the data, switching the clients and deleting the old nodes;
- *     the default is 4 hours
+ * @param bytesPerSecondPerNode the rate at which a new node receives data, instead of the planner's
+ * @param preparation the shortest time before the copy
+ * @param completion the shortest time after the copy
+ * @param answers the time that people take to answer, until answers have been observed; the default is one working day
  */
 public record DurationModel(
-        Optional<ByteSize> bytesPerSecondPerNode, Optional<Duration> preparation, Optional<Duration> completion) {
+        Optional<ByteSize> bytesPerSecondPerNode,
+        Optional<Duration> preparation,
+        Optional<Duration> completion,
+        Optional<Duration> answers) {
 
-    public static final DurationModel DEFAULT = new DurationModel(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final DurationModel DEFAULT =
+            new DurationModel(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final ByteSize DEFAULT_RATE = ByteSize.parse("20MiB");
 
+    /** Returns the rate with which a node counts towards a limit on bytes per second. */
     public long nodeBytesPerSecond() {
         return bytesPerSecondPerNode.orElse(DEFAULT_RATE).bytes();
     }
 
-    public Duration preparationTime() {
-        return preparation.orElse(Duration.ofHours(2));
-    }
-
-    public Duration completionTime() {
-        return completion.orElse(Duration.ofHours(4));
-    }
-
-    /** Estimates the time to stream the given amount of data to the given number of nodes. */
-    public Duration estimateStreaming(int nodes, long bytes) {
-        return nodes == 0 ? Duration.ZERO : Duration.ofSeconds(bytes / (Math.max(1, nodeBytesPerSecond()) * nodes));
-    }
-
-    Duration estimateTotal(int nodes, long bytes) {
-        return preparationTime().plus(estimateStreaming(nodes, bytes)).plus(completionTime());
+    public Duration answerTime() {
+        return answers.orElse(Duration.ofDays(1));
     }
 }

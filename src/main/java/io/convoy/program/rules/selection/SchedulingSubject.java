@@ -3,6 +3,8 @@ package io.convoy.program.rules.selection;
 import io.convoy.common.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.plan.model.GateWaits;
+import io.convoy.migration.plan.model.TypicalSteps;
 import java.time.Duration;
 import java.util.Map;
 
@@ -12,9 +14,10 @@ import java.util.Map;
  * @param traits its kind, regions, labels and other properties that selectors match
  * @param nodes the number of new nodes, or the current node count if the migration adds none
  * @param dataBytes the data size including all replicas, or 0 if unknown
- * @param expected the expected duration of the migration
+ * @param pace the pace for {@link #expected()}
  */
-public record SchedulingSubject(ClusterName name, ClusterTraits traits, int nodes, long dataBytes, Duration expected) {
+public record SchedulingSubject(
+        ClusterName name, ClusterTraits traits, int nodes, long dataBytes, MoveEstimate estimate, DurationModel pace) {
 
     public static SchedulingSubject of(Cluster cluster, DurationModel durationModel) {
         int newNodeCount = cluster.target().stream()
@@ -25,8 +28,17 @@ public record SchedulingSubject(ClusterName name, ClusterTraits traits, int node
         int nodes = newNodeCount == 0 ? cluster.nodeCount() : newNodeCount;
         long bytes =
                 cluster.dataSize().map(io.convoy.common.base.ByteSize::bytes).orElse(0L);
-        return new SchedulingSubject(
-                cluster.name(), ClusterTraits.of(cluster), nodes, bytes, durationModel.estimateTotal(nodes, bytes));
+        MoveEstimate estimate = new MoveEstimate(
+                () -> TypicalSteps.listFor(cluster),
+                GateWaits.of(cluster),
+                bytes / Math.max(1, nodes),
+                cluster.target().flatMap(MigrationTarget::throttle).isPresent());
+        return new SchedulingSubject(cluster.name(), ClusterTraits.of(cluster), nodes, bytes, estimate, durationModel);
+    }
+
+    /** Returns the length of the migration without windows and weekends. */
+    public Duration expected() {
+        return estimate.estimateTotal(pace);
     }
 
     /** Returns whether this cluster was read from the inventory. It is false for a placeholder, which has no kind. */
@@ -37,6 +49,11 @@ public record SchedulingSubject(ClusterName name, ClusterTraits traits, int node
     /** Creates a placeholder for a cluster that a wave lists by name but the inventory lacks. */
     public static SchedulingSubject notInInventory(ClusterName name) {
         return new SchedulingSubject(
-                name, new ClusterTraits(Map.of(Dimension.FLEET, java.util.Set.of("fleet"))), 0, 0, Duration.ZERO);
+                name,
+                new ClusterTraits(Map.of(Dimension.FLEET, java.util.Set.of("fleet"))),
+                0,
+                0,
+                new MoveEstimate(TypicalSteps::listForUnknownCluster, GateWaits.WITHOUT_WAIVERS, 0, false),
+                DurationModel.DEFAULT);
     }
 }

@@ -29,6 +29,8 @@ public final class OpenTimes {
     private final List<Span> freezes;
     private final boolean hasWindows;
     private final Optional<OpenTimes> withCopyWindows;
+    private final WorkingDays workingDays;
+    private final AverageThrottle averageThrottle;
     private volatile CachedSpans cache;
 
     /** The periods in which work is allowed, computed for the range from {@code since} to {@code until}. */
@@ -48,6 +50,8 @@ public final class OpenTimes {
                 .filter(window -> isForCopies || window.allowsAllWork())
                 .toList();
         hasWindows = !windows.isEmpty();
+        workingDays = WorkingDays.of(this.windows);
+        averageThrottle = AverageThrottle.of(this.windows);
         withCopyWindows = this.windows.size() == windows.size()
                 ? Optional.empty()
                 : Optional.of(new OpenTimes(windows, freezes, true));
@@ -104,6 +108,28 @@ public final class OpenTimes {
                 || !from.plusSeconds(length.getSeconds())
                         .plusNanos(length.getNano())
                         .isAfter(end);
+    }
+
+    /** Returns for how long work is allowed between two instants that are at most {@value #HORIZON_DAYS} days apart. */
+    public Duration measure(Instant from, Instant to) {
+        List<Span> spans = openSpans(from);
+        Duration open = Duration.ZERO;
+        for (int index = indexOfFirstUnfinished(from, spans);
+                index < spans.size() && spans.get(index).from().isBefore(to);
+                index++) {
+            open = open.plus(Duration.between(
+                    laterOf(spans.get(index).from(), from),
+                    earlierOf(spans.get(index).to(), to)));
+        }
+        return open;
+    }
+
+    public WorkingDays workingDays() {
+        return workingDays;
+    }
+
+    public AverageThrottle averageThrottle() {
+        return averageThrottle;
     }
 
     public boolean isAlways() {

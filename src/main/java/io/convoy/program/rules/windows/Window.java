@@ -57,6 +57,10 @@ public record Window(
 
     public static final Duration MAX_LENGTH = Duration.ofDays(8);
 
+    private static final Span SAMPLE_MONTH =
+            new Span(Instant.parse("2027-02-01T00:00:00Z"), Instant.parse("2027-03-01T00:00:00Z"));
+    private static final int MAX_SAMPLED_SPANS = 30;
+
     /**
      * Throws {@link IllegalArgumentException} unless the window is defined in exactly one way: by {@code from} and
      * {@code to}, by {@code cron} and {@code lasts}, or by {@code spans}.
@@ -125,6 +129,16 @@ public record Window(
         }
         return cron.map(text -> new CronOpenings(text, lasts.orElseThrow(), zone()).openingsBetween(since, until))
                 .orElseGet(() -> dailyOpenings(since, until));
+    }
+
+    /** Returns a sample for estimates: the openings of one month, or the first listed ones. */
+    List<Span> listTypicalOpenings() {
+        return spans.isEmpty()
+                ? openingsBetween(SAMPLE_MONTH.from(), SAMPLE_MONTH.to())
+                : spans.stream()
+                        .limit(MAX_SAMPLED_SPANS)
+                        .map(text -> parseLocalSpan(text).atZone(zone()))
+                        .toList();
     }
 
     private List<Span> openingsFromSpans(Instant since, Instant until) {

@@ -3,8 +3,11 @@ package io.convoy.program.scheduling.service;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.Refusal;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.review.Approval;
 import io.convoy.migration.plan.review.PlanService;
+import io.convoy.program.rules.admission.ProgramRoster;
+import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.simulation.run.StepSchedule;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
@@ -23,7 +26,9 @@ class ApprovedScheduleCache {
     private static final int MAX_APPROVALS = 2_000;
 
     private final PlanService plans;
-    private final Map<Digest, StepSchedule> schedulesByDigest = new ConcurrentHashMap<>();
+    private final Map<Digest, CachedSchedule> schedulesByDigest = new ConcurrentHashMap<>();
+
+    private record CachedSchedule(GateWaits gates, StepSchedule schedule) {}
 
     ApprovedScheduleCache(PlanService plans) {
         this.plans = plans;
@@ -32,30 +37,33 @@ class ApprovedScheduleCache {
     /**
      * Returns the steps to simulate for each cluster that has an approved plan, skipping plans that cannot be parsed.
      */
-    Map<ClusterName, StepSchedule> schedulesByCluster() {
+    Map<ClusterName, StepSchedule> schedulesByCluster(ProgramRoster roster) {
         Map<ClusterName, Approval> approvals = plans.findActiveApprovals();
         Map<ClusterName, StepSchedule> schedules = new HashMap<>();
         if (approvals.size() <= MAX_APPROVALS) {
             schedulesByDigest
                     .keySet()
                     .retainAll(approvals.values().stream().map(Approval::digest).toList());
-            approvals.forEach((cluster, approval) ->
-                    findSchedule(approval).ifPresent(schedule -> schedules.put(cluster, schedule)));
+            approvals.forEach((cluster, approval) -> roster.findMember(cluster)
+                    .flatMap(member -> findSchedule(approval, member.subject()))
+                    .ifPresent(schedule -> schedules.put(cluster, schedule)));
         }
         return schedules;
     }
 
-    private Optional<StepSchedule> findSchedule(Approval approval) {
-        StepSchedule cached = schedulesByDigest.get(approval.digest());
-        if (cached != null) {
-            return Optional.of(cached);
+    private Optional<StepSchedule> findSchedule(Approval approval, SchedulingSubject subject) {
+        GateWaits gates = subject.estimate().gates();
+        CachedSchedule cached = schedulesByDigest.get(approval.digest());
+        if (cached != null && cached.gates().equals(gates)) {
+            return Optional.of(cached.schedule());
         }
         try {
-            StepSchedule schedule =
-                    StepScheduleLoader.fromPlannedSteps(plans.requireRevision(approval.cluster(), approval.revision())
+            StepSchedule schedule = StepSchedule.ofPlan(
+                    plans.requireRevision(approval.cluster(), approval.revision())
                             .plan()
-                            .steps());
-            schedulesByDigest.put(approval.digest(), schedule);
+                            .steps(),
+                    subject);
+            schedulesByDigest.put(approval.digest(), new CachedSchedule(gates, schedule));
             return Optional.of(schedule);
         } catch (Refusal e) {
             return Optional.empty();

@@ -3,20 +3,17 @@ package io.convoy.program.scheduling.service;
 import io.convoy.common.base.ClusterName;
 import io.convoy.migration.execution.notes.LinkEstimate;
 import io.convoy.migration.execution.run.Attempt;
-import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.GateClosure;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunReport;
-import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.program.rules.admission.Phase;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.admission.ProgramSituation;
 import io.convoy.program.rules.model.ProgramMember;
-import io.convoy.program.simulation.run.SimulatedStep;
 import io.convoy.program.simulation.run.StepSchedule;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -34,9 +31,6 @@ import java.util.Optional;
 @ApplicationScoped
 class StepScheduleLoader {
 
-    /** The assumed 90th percentile of a step's duration, as a multiple of its expected duration. */
-    private static final double P90_FACTOR = 1.6;
-
     private final RunService runs;
     private final NoteStore notes;
     private final ApprovedScheduleCache approvedSchedules;
@@ -47,28 +41,19 @@ class StepScheduleLoader {
         this.approvedSchedules = approvedSchedules;
     }
 
-    static StepSchedule fromPlannedSteps(List<PlannedStep> steps) {
-        List<SimulatedStep> simulated = new ArrayList<>(
-                steps.stream().map(StepScheduleLoader::toSimulatedStep).toList());
-        for (ClientDowntime downtime : ClientDowntime.listIn(steps)) {
-            simulated.subList(downtime.stop(), downtime.start() + 1).replaceAll(step -> step.withDowntime(downtime));
-        }
-        return StepSchedule.of(simulated);
-    }
-
     /** Returns the steps to simulate for each cluster, indexed like {@code roster.members()}. */
     List<StepSchedule> loadSchedules(
             ProgramRoster roster, ProgramSituation situation, Map<ClusterName, Run> latestRuns) {
-        Map<ClusterName, StepSchedule> approved = approvedSchedules.schedulesByCluster();
+        Map<ClusterName, StepSchedule> approved = approvedSchedules.schedulesByCluster(roster);
         List<StepSchedule> schedules = new ArrayList<>();
         for (ProgramMember member : roster.members()) {
             Optional<StepSchedule> activeSchedule = situation.progressOf(member).phase() == Phase.MOVING
-                    ? scheduleOfActiveRun(Objects.requireNonNull(latestRuns.get(member.cluster())), situation.now())
+                    ? scheduleOfActiveRun(
+                            Objects.requireNonNull(latestRuns.get(member.cluster())), member, situation.now())
                     : Optional.empty();
             schedules.add(activeSchedule
                     .or(() -> Optional.ofNullable(approved.get(member.cluster())))
-                    .orElseGet(() -> StepSchedule.defaultFor(
-                            member.subject(), roster.program().durationModelOrDefault())));
+                    .orElseGet(() -> StepSchedule.withoutPlan(member.subject())));
         }
         return schedules;
     }
@@ -77,16 +62,18 @@ class StepScheduleLoader {
      * Returns the run's steps for a simulation, positioned at the step that the run has reached. The result is empty if
      * the run is not at a step or its stored plan cannot be parsed.
      */
-    private Optional<StepSchedule> scheduleOfActiveRun(Run run, Instant now) {
+    private Optional<StepSchedule> scheduleOfActiveRun(Run run, ProgramMember member, Instant now) {
         List<RunReport.StepReport> steps = runs.listSteps(run);
         if (!(run.state() instanceof RunState.Active state) || steps.isEmpty()) {
             return Optional.empty();
         }
         List<PlannedStep> planned =
                 steps.stream().map(RunReport.StepReport::planned).toList();
-        StepSchedule fullSchedule = fromPlannedSteps(LinkEstimate.find(notes.open(run.id()))
-                .map(link -> link.applyTo(planned))
-                .orElse(planned));
+        StepSchedule fullSchedule = StepSchedule.ofPlan(
+                LinkEstimate.find(notes.open(run.id()))
+                        .map(link -> link.applyTo(planned))
+                        .orElse(planned),
+                member.subject());
         return Optional.of(fullSchedule.withPosition(state.step(), elapsedInStep(steps.get(state.step()), now)));
     }
 
@@ -101,19 +88,5 @@ class StepScheduleLoader {
                 // Report at least 1 ms for a step that has begun, because an elapsed time of zero means "not begun".
                 .map(startedAt -> now.isAfter(startedAt) ? Duration.between(startedAt, now) : Duration.ofMillis(1))
                 .orElse(Duration.ZERO);
-    }
-
-    private static SimulatedStep toSimulatedStep(PlannedStep plannedStep) {
-        return toStepWithoutPhase(plannedStep).withPhase(plannedStep.phase());
-    }
-
-    private static SimulatedStep toStepWithoutPhase(PlannedStep plannedStep) {
-        String stepName = plannedStep.id().value();
-        if (plannedStep.apply() instanceof GeneralStep.PointOfNoReturn) {
-            return SimulatedStep.pointOfNoReturn(stepName, plannedStep.expected());
-        }
-        return plannedStep.apply().canBeInterrupted()
-                ? SimulatedStep.interruptible(stepName, plannedStep.expected(), P90_FACTOR)
-                : SimulatedStep.atomic(stepName, plannedStep.expected(), P90_FACTOR);
     }
 }

@@ -8,6 +8,7 @@ import io.convoy.program.rules.admission.WaveState;
 import io.convoy.program.rules.model.ProgramMember;
 import io.convoy.program.simulation.run.SimulatedRun;
 import io.convoy.program.simulation.run.SimulationListener;
+import io.convoy.program.simulation.run.TimeUse;
 import java.time.Instant;
 import java.util.List;
 
@@ -52,5 +53,10 @@ record CompositeSimulationListener(List<SimulationListener> listeners) implement
     @Override
     public void onInstantSettled(ProgramSituation situation) {
         listeners.forEach(listener -> listener.onInstantSettled(situation));
+    }
+
+    @Override
+    public void onTimeUse(Instant from, SimulatedRun run, TimeUse use) {
+        listeners.forEach(listener -> listener.onTimeUse(from, run, use));
     }
 }

@@ -2,8 +2,8 @@ package io.convoy.program.simulation.forecast;
 
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
+import io.convoy.program.rules.estimate.EstimatedStep;
 import io.convoy.program.simulation.run.SimulatedRun;
-import io.convoy.program.simulation.run.SimulatedStep;
 import io.convoy.program.simulation.run.SimulationListener;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -28,11 +28,11 @@ final class MilestoneRecorder implements SimulationListener {
         if (!action.equals("step.begun") || run.isRollingBack()) {
             return;
         }
-        SimulatedStep simulatedStep = run.currentStep();
+        EstimatedStep step = run.currentStep();
         if (run.isAtCutover()) {
             cutovers.putIfAbsent(run.member.cluster(), at);
         }
-        if (simulatedStep.passesPointOfNoReturn()) {
+        if (step.passesPointOfNoReturn()) {
             pointsOfNoReturn.putIfAbsent(run.member.cluster(), at);
         }
     }

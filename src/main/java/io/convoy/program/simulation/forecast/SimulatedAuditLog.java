@@ -9,11 +9,11 @@ import io.convoy.program.rules.admission.HoldScope;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.admission.WaveState;
 import io.convoy.program.rules.document.ProgramAuditDetails;
+import io.convoy.program.rules.estimate.EstimatedStep;
 import io.convoy.program.rules.model.ProgramMember;
 import io.convoy.program.simulation.run.DurationCalibration;
 import io.convoy.program.simulation.run.SimulatedRun;
 import io.convoy.program.simulation.run.SimulatedRunDriver;
-import io.convoy.program.simulation.run.SimulatedStep;
 import io.convoy.program.simulation.run.SimulationListener;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,23 +123,25 @@ final class SimulatedAuditLog implements SimulationListener {
     }
 
     private void addStepDetails(SimulatedRun run, String action, Map<String, Object> details) {
-        SimulatedStep simulatedStep = run.currentStep();
-        details.put("step", simulatedStep.name());
+        EstimatedStep step = run.currentStep();
+        details.put("step", step.name());
         if (!action.equals("step.begun")) {
             details.put("notes", List.of());
             return;
         }
         details.put("direction", run.isRollingBack() ? "BACK" : "FORWARD");
         details.put("attempt", run.attempt());
-        details.put("interruptible", simulatedStep.interruptible());
-        details.put("expected", simulatedStep.expected().toSeconds());
-        details.put("longest", calibration.p90Duration(simulatedStep.expected()).toSeconds());
-        simulatedStep
-                .downtime()
+        details.put("interruptible", step.interruptible());
+        details.put("expected", step.expected().toSeconds());
+        details.put("longest", calibration.p90Duration(step.expected()).toSeconds());
+        step.downtime()
                 .ifPresent(downtime -> details.put(
                         "downtime",
                         downtime.toAuditDetails(run::stepName, calibration.p90Duration(downtime.expected()))));
-        if (simulatedStep.passesPointOfNoReturn()) {
+        if (step.isCopyStep()) {
+            details.put("copy", true);
+        }
+        if (step.passesPointOfNoReturn()) {
             details.put("passesReturn", true);
         }
     }

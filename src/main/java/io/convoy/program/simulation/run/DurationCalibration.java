@@ -1,67 +1,44 @@
 package io.convoy.program.simulation.run;
 
+import io.convoy.migration.plan.model.DataWork;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
- * The ratio of actual to expected step durations. A simulation draws one factor for all its steps, because estimation
- * errors are correlated.
+ * What finished moves have shown. Each kind of work is learnt only from its own steps, and a quiet time is never scaled.
  *
- * @param median the median of the factor
- * @param p90 the 90th percentile of the factor
- * @param atomicStepP90 the 90th percentile of the ratio for a single uninterruptible step; at least 1
+ * @param answers how long people have taken, on the clock of their working days; empty until enough have answered
+ * @param atomicStepP90 the 90th percentile of actual by expected duration for an uninterruptible step; at least 1
  */
-public record DurationCalibration(double median, double p90, double atomicStepP90) {
+public record DurationCalibration(Map<DataWork, Speed> speeds, List<Duration> answers, double atomicStepP90) {
+
+    public static final DurationCalibration AS_EXPECTED = new DurationCalibration(Map.of(), List.of(), 2);
 
     /**
-     * The 90th percentile of the ratio of actual to expected duration that is assumed for an uninterruptible step until
-     * enough such steps have been observed.
+     * The speed of one kind of work.
+     *
+     * @param timeFactor the actual time per byte, divided by the estimated one
+     * @param assumedShare the weight that the estimate still has against the observations, from 0 to 1
      */
-    private static final double DEFAULT_ATOMIC_STEP_P90 = 2;
-
-    /** The minimum number of observed steps from which a meaningful 90th percentile can be computed. */
-    private static final int MIN_SAMPLES_FOR_P90 = 20;
-
-    public static final DurationCalibration AS_EXPECTED = new DurationCalibration(1, 1, DEFAULT_ATOMIC_STEP_P90);
+    public record Speed(double timeFactor, double assumedShare) {
+        static final Speed UNOBSERVED = new Speed(1, 1);
+    }
 
     public DurationCalibration {
-        if (!(median > 0) || !(p90 >= median) || !(atomicStepP90 >= 1)) {
-            throw new IllegalArgumentException(
-                    "The median must be positive, the P90 at least the median, and the atomic step P90 at least 1");
+        speeds = Map.copyOf(speeds);
+        answers = List.copyOf(answers);
+        if (!(atomicStepP90 >= 1)) {
+            throw new IllegalArgumentException("The atomic step P90 must be at least 1");
         }
     }
 
-    /**
-     * Estimates the calibration from finished steps. The median ratio is estimated as the geometric mean of the ratios.
-     * Its 90th percentile is derived from the standard error of that mean.
-     *
-     * @param ratios each step's actual duration divided by its expected duration
-     * @param atomicRatios the ratios of the uninterruptible steps among them
-     */
-    public static DurationCalibration fromObservedRatios(List<Double> ratios, List<Double> atomicRatios) {
-        List<Double> logs =
-                ratios.stream().filter(ratio -> ratio > 0).map(Math::log).toList();
-        if (logs.isEmpty()) {
-            return AS_EXPECTED;
-        }
-        double mean = logs.stream().mapToDouble(Double::doubleValue).average().orElse(0);
-        double variance =
-                logs.stream().mapToDouble(log -> (log - mean) * (log - mean)).sum() / Math.max(1, logs.size() - 1);
-        double standardError = Math.sqrt(variance / logs.size());
-        return new DurationCalibration(
-                Math.exp(mean), Math.exp(mean + RandomnessModel.Z_SCORE_P90 * standardError), p90Ratio(atomicRatios));
+    public Speed speedOf(DataWork work) {
+        return speeds.getOrDefault(work, Speed.UNOBSERVED);
     }
 
-    /**
-     * Returns the 90th percentile (nearest rank) of the ratios of actual to expected duration, but at least 1. With too
-     * few samples it returns {@code DEFAULT_ATOMIC_STEP_P90}.
-     */
-    private static double p90Ratio(List<Double> ratios) {
-        if (ratios.size() < MIN_SAMPLES_FOR_P90) {
-            return DEFAULT_ATOMIC_STEP_P90;
-        }
-        int rank = (9 * ratios.size() + 9) / 10;
-        return Math.max(1, ratios.stream().sorted().skip(rank - 1).findFirst().orElse(DEFAULT_ATOMIC_STEP_P90));
+    DurationCalibration withoutAnswers() {
+        return new DurationCalibration(speeds, List.of(), atomicStepP90);
     }
 
     /**

@@ -91,14 +91,14 @@ public record Scenario(
 
     public static List<StepSchedule> defaultSchedules(ProgramRoster roster) {
         return roster.members().stream()
-                .map(member -> StepSchedule.defaultFor(
-                        member.subject(), roster.program().durationModelOrDefault()))
+                .map(member -> StepSchedule.withoutPlan(member.subject()))
                 .toList();
     }
 
     /**
      * Returns a scenario with the same clusters and progress but different waves, limits and other scheduling rules. A
-     * cluster that was in no wave before is assumed to have an approved plan.
+     * cluster that was in no wave before is assumed to have an approved plan. A changed {@code pace.answers} replaces the
+     * observed answers, so that its effect can be tried.
      *
      * @param newRoster the clusters under the new rules, which must be built from the same inventory
      */
@@ -108,25 +108,26 @@ public record Scenario(
         for (ProgramMember member : newRoster.members()) {
             Optional<ProgramMember> previous = roster.findMember(member.cluster());
             progressList.add(previous.map(initialSituation::progressOf).orElseGet(() -> readyToStart(member)));
-            newSchedules.add(previous.flatMap(this::findOwnSchedule)
-                    .orElseGet(() -> StepSchedule.defaultFor(
-                            member.subject(), newRoster.program().durationModelOrDefault())));
+            newSchedules.add(previous.map(known -> schedules.get(known.place()))
+                    .orElseGet(() -> StepSchedule.withoutPlan(member.subject())));
         }
         Map<String, WaveControlState> waves = allWavesStarted(newRoster.program());
         initialSituation.waves().forEach(waves::replace);
         ProgramSituation situation =
                 new ProgramSituation(progressList, waves, initialSituation.holds(), initialSituation.now());
-        return new Scenario(newRoster, newSchedules, situation, interventions, randomness);
-    }
-
-    /**
-     * Returns the cluster's steps if they come from its plan or run. Returns empty if they are only the default steps
-     * for its kind and size, which must be recomputed when the migration program changes.
-     */
-    private Optional<StepSchedule> findOwnSchedule(ProgramMember member) {
-        StepSchedule typical =
-                StepSchedule.defaultFor(member.subject(), roster.program().durationModelOrDefault());
-        return Optional.of(schedules.get(member.place())).filter(schedule -> !schedule.equals(typical));
+        boolean triesAnswerTime = !newRoster
+                .program()
+                .durationModelOrDefault()
+                .answers()
+                .equals(roster.program().durationModelOrDefault().answers());
+        return new Scenario(
+                newRoster,
+                newSchedules,
+                situation,
+                interventions,
+                triesAnswerTime
+                        ? randomness.withCalibration(randomness.calibration().withoutAnswers())
+                        : randomness);
     }
 
     /**

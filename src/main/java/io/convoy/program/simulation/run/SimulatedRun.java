@@ -5,9 +5,12 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.PlanOutline;
 import io.convoy.migration.plan.model.WorkInFlight;
 import io.convoy.program.rules.admission.WithholdReason;
+import io.convoy.program.rules.estimate.EstimatedStep;
 import io.convoy.program.rules.model.ProgramMember;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The mutable state of one run in a simulation. A run is one execution of a cluster's migration steps, forwards or as a
@@ -18,9 +21,10 @@ public final class SimulatedRun {
     /** The execution state of the run's current step. */
     enum WorkState {
         NONE,
+        /** An event will end the current wait or stretch of work. */
         UNDER_WAY,
-        COMPLETE,
-        FAILED
+        /** The step has begun, and continues or ends at its next poll. */
+        AWAITS_POLL
     }
 
     /** The cluster that the run migrates. */
@@ -48,6 +52,13 @@ public final class SimulatedRun {
     /** Whether the run's wave was paused during a client downtime, so that the run pauses after it. */
     boolean isPausePending;
 
+    /** The work that the current attempt has left. */
+    long remainingSeconds;
+
+    boolean isAttemptFailing;
+
+    private final @Nullable Instant[] stepStarts;
+
     private int lastCompletedIndex;
 
     /**
@@ -63,9 +74,10 @@ public final class SimulatedRun {
         this.stepIndex = schedule.currentIndex();
         this.lastCompletedIndex = stepIndex - 1;
         this.cutoverIndex = PlanOutline.findCutover(
-                        schedule.steps(), SimulatedStep::phase, SimulatedStep::passesPointOfNoReturn)
+                        schedule.steps(), EstimatedStep::phase, EstimatedStep::passesPointOfNoReturn)
                 .orElse(-1);
         this.forwardAttempts = new int[schedule.steps().size()];
+        this.stepStarts = new Instant[forwardAttempts.length];
         this.undoAttempts = new int[forwardAttempts.length];
     }
 
@@ -121,7 +133,7 @@ public final class SimulatedRun {
         return stepIndex;
     }
 
-    public SimulatedStep currentStep() {
+    public EstimatedStep currentStep() {
         return schedule.steps().get(stepIndex());
     }
 
@@ -142,7 +154,23 @@ public final class SimulatedRun {
         return (isRollingBack() ? undoAttempts : forwardAttempts)[stepIndex()];
     }
 
-    void beginAttempt() {
+    /** Returns a key for random draws that differs between attempts and between a cluster's runs. */
+    int occurrence() {
+        return runNumber * 1000 + attempt();
+    }
+
+    /** Returns when the current step's question was asked. One from before the simulation counts from the first known step. */
+    Instant findQuestionTime() {
+        for (int index = currentStep().earlyStart().orElse(stepIndex); ; index++) {
+            Instant start = stepStarts[index];
+            if (start != null) {
+                return start;
+            }
+        }
+    }
+
+    void beginAttempt(Instant at) {
+        stepStarts[stepIndex] = at;
         state = activeState().resume();
         workState = WorkState.UNDER_WAY;
         started = true;
@@ -155,14 +183,12 @@ public final class SimulatedRun {
         return activeState().stepCompleted(schedule.steps().size());
     }
 
-    /** The wind-down of a handler is left out, because a simulated step's work continues while its run rests. */
+    /** The wind-down of a handler is left out, because it is short. */
     WorkInFlight workInFlight() {
         if (areClientsDown()) {
             return WorkInFlight.STOPPED_CLIENTS;
         }
-        return workState == WorkState.NONE || currentStep().interruptible()
-                ? WorkInFlight.NONE
-                : WorkInFlight.OPERATION;
+        return workState == WorkState.NONE ? WorkInFlight.NONE : currentStep().inFlight();
     }
 
     boolean areClientsDown() {

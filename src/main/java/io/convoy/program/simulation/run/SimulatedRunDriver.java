@@ -9,8 +9,11 @@ import io.convoy.program.rules.admission.NextStep;
 import io.convoy.program.rules.admission.Phase;
 import io.convoy.program.rules.admission.StepAdmission;
 import io.convoy.program.rules.admission.WithholdReason;
+import io.convoy.program.rules.estimate.EstimatedStep;
 import io.convoy.program.rules.model.ProgramMember;
+import io.convoy.program.rules.windows.WorkingDays;
 import io.convoy.program.simulation.run.SimulatedRun.WorkState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +35,10 @@ public final class SimulatedRunDriver {
 
     public static final Actor SIMULATED_OPERATOR = new Actor("simulated-operator");
 
+    /** Beyond this time, work is not divided among windows any more, so that an absurd rate cannot make a simulation endless. */
+    private static final Duration HORIZON = Duration.ofDays(3650);
+
+    private final Instant horizon;
     private final EventQueue eventQueue;
     private final SimulationState simulationState;
     private final SimulationRandom simulationRandom;
@@ -49,6 +56,7 @@ public final class SimulatedRunDriver {
             SimulationListener listener) {
 
         this.eventQueue = eventQueue;
+        this.horizon = eventQueue.now().plus(HORIZON);
         this.simulationState = simulationState;
         this.simulationRandom = simulationRandom;
         this.listener = listener;
@@ -60,8 +68,9 @@ public final class SimulatedRunDriver {
             run.setState(run.activeState().needsAttention("It needed attention when the simulation began"));
             scheduleOperatorReaction(run);
         } else if (run.schedule.hasBegunCurrentStep()) {
-            run.beginAttempt();
-            scheduleStepEnd(run);
+            Instant begunAt = eventQueue.now().minus(run.schedule.elapsed());
+            run.beginAttempt(begunAt);
+            startAttempt(run, begunAt);
         } else {
             // The step may still have to wait, for example for a window or an agreed date.
             advance(run);
@@ -69,7 +78,7 @@ public final class SimulatedRunDriver {
     }
 
     /**
-     * Starts the run's next step, or ends the step whose simulated duration has elapsed. If {@code StepAdmission} does
+     * Starts the run's next step, or continues or ends the current one. If {@code StepAdmission} does
      * not allow that now, for example outside a maintenance window, the run waits.
      */
     void advance(SimulatedRun run) {
@@ -88,6 +97,8 @@ public final class SimulatedRunDriver {
             withholdRun(run, withholdReason.get());
         } else if (run.workState() == WorkState.NONE) {
             beginStep(run);
+        } else if (run.remainingSeconds > 0) {
+            continueWork(run);
         } else {
             endStep(run);
         }
@@ -119,26 +130,26 @@ public final class SimulatedRunDriver {
     }
 
     private Optional<WithholdReason> findWithholdReason(SimulatedRun run) {
-        SimulatedStep simulatedStep = run.currentStep();
+        EstimatedStep step = run.currentStep();
         boolean begun = run.workState() != WorkState.NONE;
         NextStep nextStep = new NextStep(
-                simulatedStep.interruptible(),
+                step.interruptible(),
                 begun,
-                simulationRandom.p90Duration(simulatedStep.expected()),
+                simulationRandom.p90Duration(step.expected()),
                 run.isRollingBack(),
-                run.isAtCutover() && run.attempt() == 0);
-        if (simulatedStep.downtime().isPresent()) {
+                run.isAtCutover() && run.attempt() == 0,
+                step.isCopyStep());
+        if (step.downtime().isPresent()) {
             nextStep = nextStep.inDowntime(
                     run.areClientsDown(),
-                    simulationRandom.p90Duration(simulatedStep.downtime().get().expected()));
+                    simulationRandom.p90Duration(step.downtime().get().expected()));
         }
-        boolean passesPointOfNoReturn = simulatedStep.passesPointOfNoReturn()
+        boolean passesPointOfNoReturn = step.passesPointOfNoReturn()
                 && !begun
                 && !run.isRollingBack()
                 && !simulationState.progressOf(run.member).pastPointOfNoReturn();
-        Optional<WithholdReason> reason = InterruptionCause.SCHEDULE.selectMode(run.workInFlight()) == PollMode.OBSERVE
-                ? StepAdmission.findInterruption(run.member, simulationState.holds(), nextStep, eventQueue.now())
-                : Optional.empty();
+        Optional<WithholdReason> reason = StepAdmission.findReasonToRest(
+                run.member, simulationState.holds(), nextStep, run.workInFlight(), eventQueue.now());
         return reason.isEmpty() && passesPointOfNoReturn
                 ? simulationState.admission().checkPointOfNoReturnLimits(run.member)
                 : reason;
@@ -149,6 +160,8 @@ public final class SimulatedRunDriver {
         Instant release = withholdReason.releaseTime().orElse(now);
         boolean waitsOnlyForTime = withholdReason instanceof WithholdReason.Closed
                 || withholdReason instanceof WithholdReason.AgreedCutoverAhead;
+        listener.onTimeUse(
+                now, run, withholdReason instanceof WithholdReason.Closed ? TimeUse.CLOSED_WINDOWS : TimeUse.WITHHELD);
         run.setWithholdReason(Optional.of(withholdReason));
         run.setState(run.activeState().waits(release, withholdReason.kind()));
         if (!waitsOnlyForTime || !release.isAfter(now)) {
@@ -171,44 +184,77 @@ public final class SimulatedRunDriver {
         if (run.isFirstStep()) {
             listener.onRunAction(eventQueue.now(), run, "run.started", Actor.CONVOY);
         }
-        run.beginAttempt();
+        run.beginAttempt(eventQueue.now());
         listener.onRunAction(eventQueue.now(), run, "step.begun", Actor.CONVOY);
         if (run.currentStep().passesPointOfNoReturn() && !run.isRollingBack()) {
             simulationState.markPastPointOfNoReturn(run.member);
         }
-        scheduleStepEnd(run);
+        startAttempt(run, eventQueue.now());
     }
 
-    /**
-     * Randomly draws the duration and result of the current step's attempt, and schedules its end. A run whose {@code
-     * runNumber} is 0 started before the simulation, so the time that it has already spent in its current step is
-     * deducted.
-     */
-    private void scheduleStepEnd(SimulatedRun run) {
-        SimulatedStep simulatedStep = run.currentStep();
+    /** Draws an attempt, and schedules the end of its waits. An attempt from before the simulation has done part of its work. */
+    private void startAttempt(SimulatedRun run, Instant begunAt) {
+        Instant now = eventQueue.now();
+        EstimatedStep step = run.currentStep();
         if (run.isRollingBack()) {
-            eventQueue.scheduleAfter(
-                    simulationRandom.undoSeconds(simulatedStep), () -> onWorkEnded(run, WorkState.COMPLETE));
+            run.remainingSeconds = simulationRandom.undoSeconds(step);
+            run.isAttemptFailing = false;
+            continueWork(run);
             return;
         }
-        java.time.Duration elapsed = run.runNumber == 0 && run.stepIndex() == run.schedule.currentIndex()
-                ? run.schedule.elapsed()
-                : java.time.Duration.ZERO;
-        int occurrence = run.runNumber * 1000 + run.attempt();
-        SimulationRandom.AttemptDraw draw =
-                simulationRandom.drawAttempt(run.member.place(), run.stepIndex(), occurrence, simulatedStep, elapsed);
-        eventQueue.scheduleAfter(
-                draw.seconds(), () -> onWorkEnded(run, draw.fails() ? WorkState.FAILED : WorkState.COMPLETE));
+        Instant answeredAt = step.time().asksPeople() ? drawAnswer(run, begunAt) : begunAt;
+        Instant workStart = answeredAt.plus(step.time().delay());
+        SimulationRandom.AttemptDraw draw = simulationRandom.drawAttempt(
+                run,
+                workStart.isBefore(now)
+                        ? run.member.openFor(step.isCopyStep()).measure(workStart, now)
+                        : Duration.ZERO);
+        run.remainingSeconds = draw.seconds();
+        run.isAttemptFailing = draw.fails();
+        if (workStart.equals(now) && begunAt.equals(now)) {
+            continueWork(run);
+            return;
+        }
+        listener.onTimeUse(now, run, TimeUse.PEOPLE);
+        listener.onTimeUse(
+                answeredAt.isAfter(now) ? answeredAt : now,
+                run,
+                step.isQuietTime() ? TimeUse.QUIET_TIME : TimeUse.OTHER_WORK);
+        eventQueue.scheduleAt(EventQueue.ceilToEpochSecond(workStart), () -> poll(run));
     }
 
-    private void onWorkEnded(SimulatedRun run, WorkState workState) {
-        run.setWorkState(workState);
+    /** A step that has not ended shows that people had not acted one quiet time ago. */
+    private Instant drawAnswer(SimulatedRun run, Instant begunAt) {
+        WorkingDays days = run.member.open().workingDays();
+        Duration waited = days.measure(
+                begunAt, eventQueue.now().minus(run.currentStep().time().delay()));
+        Instant answeredAt = days.add(run.findQuestionTime(), simulationRandom.drawAnswerTime(run, waited));
+        return answeredAt.isAfter(begunAt) ? answeredAt : begunAt;
+    }
+
+    /** Works until the step is done or its window closes. The next poll decides whether the run then rests. */
+    private void continueWork(SimulatedRun run) {
+        Instant now = eventQueue.now();
+        Instant closing = now.isBefore(horizon)
+                ? run.member
+                        .openFor(run.currentStep().isCopyStep())
+                        .closesAt(now)
+                        .orElse(Instant.MAX)
+                : Instant.MAX;
+        long seconds = Math.min(run.remainingSeconds, Math.max(1, closing.getEpochSecond() - now.getEpochSecond()));
+        run.remainingSeconds -= seconds;
+        run.setWorkState(WorkState.UNDER_WAY);
+        listener.onTimeUse(now, run, TimeUse.ofWork(run.currentStep().time()));
+        eventQueue.scheduleAfter(seconds, () -> poll(run));
+    }
+
+    private void poll(SimulatedRun run) {
+        run.setWorkState(WorkState.AWAITS_POLL);
         advance(run);
     }
 
     private void endStep(SimulatedRun run) {
-        boolean failed = run.workState() == WorkState.FAILED;
-        if (failed) {
+        if (run.isAttemptFailing) {
             listener.onRunAction(eventQueue.now(), run, "step.gave-up", Actor.CONVOY);
             run.setWorkState(WorkState.NONE);
             run.setState(run.activeState().needsAttention("Simulated failure"));
@@ -222,6 +268,7 @@ public final class SimulatedRunDriver {
         run.setWorkState(WorkState.NONE);
         run.setState(nextState);
         if (nextState.isFinal()) {
+            listener.onTimeUse(eventQueue.now(), run, TimeUse.SOAK);
             Phase phase = nextState instanceof RunState.Succeeded ? Phase.SUCCEEDED : Phase.ROLLED_BACK;
             simulationState.setProgress(run.member, ClusterProgress.of(phase, eventQueue.now()));
         } else {
@@ -231,6 +278,7 @@ public final class SimulatedRunDriver {
 
     /** Schedules the operator's decision about a failed run, after a random reaction time. */
     private void scheduleOperatorReaction(SimulatedRun run) {
+        listener.onTimeUse(eventQueue.now(), run, TimeUse.PEOPLE);
         int occurrence = run.runNumber * 1000 + run.stepIndex() * 100 + run.attempt();
         long reactionSeconds = simulationRandom.drawReactionSeconds(run.member.place(), occurrence);
         eventQueue.scheduleAfter(reactionSeconds, () -> retryOrRollBack(run));
@@ -240,9 +288,9 @@ public final class SimulatedRunDriver {
         if (!(run.state() instanceof RunState.NeedsAttention attention)) {
             return;
         }
-        int occurrence = run.runNumber * 1000 + run.attempt();
+
         boolean rollsBack = !run.isPastPointOfNoReturn()
-                && simulationRandom.drawRollbackDecision(run.member.place(), run.stepIndex(), occurrence);
+                && simulationRandom.drawRollbackDecision(run.member.place(), run.stepIndex(), run.occurrence());
         changeState(run, rollsBack ? attention.rollBack() : attention.resume(), SIMULATED_OPERATOR);
         setNeedsAttention(run, false);
         advance(run);

@@ -39,4 +39,7 @@ public interface SimulationListener {
 
     /** Called after all events of one instant have been processed. */
     default void onInstantSettled(ProgramSituation situation) {}
+
+    /** Reports what a run does from this instant on, which may lie ahead. Its calls for one run are in chronological order. */
+    default void onTimeUse(Instant from, SimulatedRun run, TimeUse use) {}
 }

@@ -1,8 +1,15 @@
 package io.convoy.program.simulation.run;
 
+import io.convoy.migration.plan.model.DataWork;
+import io.convoy.program.rules.estimate.EstimatedStep;
+import io.convoy.program.rules.selection.DurationModel;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.DoubleSupplier;
 
 /**
  * The random draws of one simulation. Each draw has its own generator, derived from the seed and the draw's purpose, so
@@ -19,57 +26,85 @@ final class SimulationRandom {
     /** The number of the random stream from which run ids are drawn. Each purpose has its own stream. */
     private static final int RUN_ID_STREAM = 2_000_000;
 
+    private static final int ANSWER_STREAM = 3_000_000;
+
     private static final int MAX_REDRAWS = 64;
+
+    // The assumed 90th percentiles, as multiples of the median.
+    private static final double WORK_P90 = 1.4;
+    private static final double ANSWER_P90 = 1.6;
+    private static final double UNOBSERVED_ESTIMATE_P90 = 1.3;
 
     private final long seed;
     private final RandomnessModel randomness;
-    /**
-     * The log-normal factor by which all expected durations are scaled in this simulation. It is drawn once and applies
-     * to every cluster.
-     */
-    private final double durationFactor;
+    /** The factor for the time of each kind of work. It is drawn once, because a wrong rate is wrong for every cluster. */
+    private final Map<DataWork, Double> dataFactors = new EnumMap<>(DataWork.class);
 
-    SimulationRandom(long seed, RandomnessModel randomness) {
+    private final double answerSeconds;
+
+    SimulationRandom(long seed, RandomnessModel randomness, DurationModel pace) {
         this.seed = seed;
         this.randomness = randomness;
-        double sigma = randomness.variesDurations()
-                ? Math.log(randomness.calibration().p90()
-                                / randomness.calibration().median())
-                        / RandomnessModel.Z_SCORE_P90
-                : 0;
-        this.durationFactor = randomness.calibration().median()
-                * Math.exp(sigma * randomFor(-1, 0, 0).nextGaussian());
+        SplittableRandom random = randomFor(-1, 0, 0);
+        for (DataWork work : DataWork.values()) {
+            DurationCalibration.Speed speed = randomness.calibration().speedOf(work);
+            dataFactors.put(
+                    work,
+                    speed.timeFactor()
+                            * drawFactor(Math.pow(UNOBSERVED_ESTIMATE_P90, Math.sqrt(speed.assumedShare())), random));
+        }
+        answerSeconds = randomness.calibration().answers().stream()
+                .mapToLong(Duration::toSeconds)
+                .average()
+                .orElse(pace.answerTime().toSeconds() * drawFactor(UNOBSERVED_ESTIMATE_P90, random));
     }
 
-    /** The duration and result of one attempt at a step. */
+    /** The remaining work and the result of one attempt at a step. */
     record AttemptDraw(long seconds, boolean fails) {}
 
-    AttemptDraw drawAttempt(
-            int memberIndex, int stepIndex, int attempt, SimulatedStep simulatedStep, Duration elapsed) {
-        SplittableRandom random = randomFor(memberIndex, stepIndex, attempt);
-        long seconds = Math.max(0, drawDurationSeconds(simulatedStep, elapsed, random) - elapsed.toSeconds());
-        double failureProbability = randomness.failureModel().failureProbability();
-        boolean fails = failureProbability > 0 && random.nextDouble() < failureProbability;
+    AttemptDraw drawAttempt(SimulatedRun run, Duration worked) {
+        SplittableRandom random = randomFor(run.member.place(), run.stepIndex(), run.occurrence());
+        double median = estimateWorkSeconds(run.currentStep());
+        long seconds =
+                median == 0 ? 0 : drawAtLeast(worked, () -> median * drawFactor(WORK_P90, random)) - worked.toSeconds();
+        boolean fails = random.nextDouble()
+                < randomness.failureModel().failureProbability()
+                        / run.schedule.steps().size();
         return new AttemptDraw(fails ? (long) (seconds * random.nextDouble()) : seconds, fails);
     }
 
-    /**
-     * Draws a step's total duration from a log-normal distribution, conditional on it being at least the elapsed time.
-     * If {@code MAX_REDRAWS} draws are all too short, the result is 110 % of the elapsed time.
-     */
-    private long drawDurationSeconds(SimulatedStep simulatedStep, Duration elapsed, SplittableRandom random) {
-        double median = simulatedStep.expected().toSeconds() * durationFactor;
-        if (!randomness.variesDurations()) {
-            return Math.round(median);
-        }
-        double sigma = Math.log(simulatedStep.p90Factor()) / RandomnessModel.Z_SCORE_P90;
-        for (int redraws = 0; redraws < MAX_REDRAWS; redraws++) {
-            double seconds = median * Math.exp(sigma * random.nextGaussian());
-            if (seconds >= elapsed.toSeconds()) {
-                return Math.round(seconds);
+    /** Draws the whole time that people take for the current step, on the clock of their working days. */
+    Duration drawAnswerTime(SimulatedRun run, Duration waited) {
+        SplittableRandom random = randomFor(run.member.place(), ANSWER_STREAM + run.stepIndex(), run.occurrence());
+        List<Duration> observed = randomness.calibration().answers();
+        return Duration.ofSeconds(drawAtLeast(
+                waited,
+                () -> observed.isEmpty() || !randomness.variesDurations()
+                        ? answerSeconds * drawFactor(ANSWER_P90, random)
+                        : (double) observed.get(random.nextInt(observed.size())).toSeconds()));
+    }
+
+    /** Draws seconds on the condition that a time has passed already. An overdue step gets a tenth more, or nothing without randomness. */
+    private long drawAtLeast(Duration passed, DoubleSupplier distribution) {
+        for (int draws = 0; draws < MAX_REDRAWS; draws++) {
+            long seconds = Math.round(distribution.getAsDouble());
+            if (seconds >= passed.toSeconds() || !randomness.variesDurations()) {
+                return Math.max(seconds, passed.toSeconds());
             }
         }
-        return elapsed.toSeconds() * 11 / 10;
+        return passed.toSeconds() * 11 / 10;
+    }
+
+    /** Draws from a log-normal distribution with a median of 1. */
+    private double drawFactor(double p90, SplittableRandom random) {
+        return randomness.variesDurations()
+                ? Math.exp(Math.log(p90) / RandomnessModel.Z_SCORE_P90 * random.nextGaussian())
+                : 1;
+    }
+
+    private double estimateWorkSeconds(EstimatedStep step) {
+        return step.time().work().toSeconds()
+                * step.time().data().map(dataFactors::get).orElse(1.0);
     }
 
     /**
@@ -80,8 +115,9 @@ final class SimulationRandom {
         return randomness.calibration().p90Duration(expected);
     }
 
-    long undoSeconds(SimulatedStep simulatedStep) {
-        return Math.round(simulatedStep.undoDuration().toSeconds() * durationFactor);
+    /** An undo is assumed to take half as long as its step's work. */
+    long undoSeconds(EstimatedStep step) {
+        return Math.round(estimateWorkSeconds(step) / 2);
     }
 
     boolean drawRollbackDecision(int memberIndex, int stepIndex, int attempt) {

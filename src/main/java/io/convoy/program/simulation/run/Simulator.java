@@ -79,7 +79,8 @@ public final class Simulator {
         this.scenario = scenario;
         this.listener = listener;
         roster = scenario.roster();
-        simulationRandom = new SimulationRandom(seed, scenario.randomness());
+        simulationRandom = new SimulationRandom(
+                seed, scenario.randomness(), roster.program().durationModelOrDefault());
         eventQueue = new EventQueue(scenario.initialSituation().now());
         lastEventSecond = eventQueue.currentSecond();
         simulationState = new SimulationState(roster, scenario.initialSituation());
@@ -142,10 +143,12 @@ public final class Simulator {
     private SimulatedRun createRun(ProgramMember member) {
         int previousRuns = runCounts[member.place()]++;
         StepSchedule schedule = scenario.schedules().get(member.place());
+        StepSchedule paced = StepSchedule.of(
+                member.applyPace(schedule.steps(), roster.program().durationModelOrDefault()));
         boolean isNewRun = simulationState.progressOf(member).phase() != Phase.MOVING;
         SimulatedRun run = new SimulatedRun(
                 member,
-                isNewRun ? StepSchedule.of(schedule.steps()) : schedule,
+                isNewRun ? paced : paced.withPosition(schedule.currentIndex(), schedule.elapsed()),
                 isNewRun ? previousRuns + 1 : previousRuns,
                 simulationRandom.drawRunId(member.place(), previousRuns));
         activeRuns.put(member.place(), run);

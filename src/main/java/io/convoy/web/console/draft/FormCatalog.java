@@ -204,9 +204,17 @@ public record FormCatalog(List<SchedulingSubject> fleet, ZoneId zone) {
                 FormField.of("failures.count", WHOLE_NUMBER, "Tolerated failures", "One more pauses every wave."),
                 FormField.of("failures.share", PERCENT, "Tolerated share", "If both are set, the stricter applies."),
                 FormField.of(
-                        "pace.bytesPerSecondPerNode", RATE, "Copy rate per node", "For estimates; 20 MiB/s if empty."),
-                FormField.of("pace.preparation", DURATION, "Time before the copy", "For estimates; 2 hours if empty."),
-                FormField.of("pace.completion", DURATION, "Time after the copy", "For estimates; 4 hours if empty."));
+                        "pace.bytesPerSecondPerNode",
+                        RATE,
+                        "Copy rate per node",
+                        "For estimates; the planner's if empty."),
+                FormField.of("pace.preparation", DURATION, "Time before the copy", "Estimates assume at least this."),
+                FormField.of("pace.completion", DURATION, "Time after the copy", "Estimates assume at least this."),
+                FormField.of(
+                        "pace.answers",
+                        DURATION,
+                        "Time to answer",
+                        "Until answers are observed; a working day if empty."));
     }
 
     private Stream<String> listDimensions() {

@@ -6,7 +6,7 @@ import io.convoy.program.rules.model.Wave;
 import io.convoy.program.rules.selection.ClusterTraits;
 import io.convoy.program.rules.selection.Dimension;
 import io.convoy.program.rules.selection.SchedulingSubject;
-import java.time.Duration;
+import io.convoy.program.simulation.run.TestSubjects;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -32,8 +32,7 @@ public final class ProgramFixtures {
         Map<Dimension, Set<String>> valuesByDimension = new HashMap<>();
         valuesByDimension.put(Dimension.FLEET, Set.of("fleet"));
         traits.forEach((dimension, value) -> valuesByDimension.put(dimension, Set.of(value)));
-        return new SchedulingSubject(
-                new ClusterName(name), new ClusterTraits(valuesByDimension), 3, 1L << 30, Duration.ofHours(1));
+        return TestSubjects.of(new ClusterName(name), new ClusterTraits(valuesByDimension), 3, 1L << 30);
     }
 
     static Wave wave(String name, String... clusters) {

@@ -1,6 +1,7 @@
 package io.convoy.program.scheduling.admission;
 
 import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.execution.store.ConfirmationStore;
 import io.convoy.program.simulation.run.DurationCalibration;
 import io.quarkus.test.Mock;
 import jakarta.inject.Singleton;
@@ -10,8 +11,8 @@ import java.time.Clock;
 @Mock
 @Singleton
 class FixedDurationCalibrator extends DurationCalibrator {
-    FixedDurationCalibrator(RunService runs, Clock clock) {
-        super(runs, clock);
+    FixedDurationCalibrator(RunService runs, RosterCache rosterCache, ConfirmationStore confirmations, Clock clock) {
+        super(runs, rosterCache, confirmations, clock);
     }
 
     @Override

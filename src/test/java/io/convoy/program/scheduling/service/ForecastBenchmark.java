@@ -82,7 +82,8 @@ class ForecastBenchmark {
                 new ClusterTraits(traits),
                 subject.nodes(),
                 subject.dataBytes(),
-                subject.expected());
+                subject.estimate(),
+                subject.pace());
     }
 
     private static Limits multiply(Limits limits, int factor) {

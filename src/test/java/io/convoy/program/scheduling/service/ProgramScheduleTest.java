@@ -18,6 +18,7 @@ import io.convoy.program.scheduling.timeline.MidwayTimeline;
 import io.convoy.program.simulation.run.RandomPrograms;
 import io.convoy.program.simulation.run.RandomnessModel;
 import io.convoy.program.simulation.run.Scenario;
+import io.convoy.program.simulation.run.TestSubjects;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -280,12 +281,11 @@ class ProgramScheduleTest {
 
     static Scenario scenarioOf(String program) {
         List<SchedulingSubject> fleet = Stream.of("a", "b", "c")
-                .map(name -> new SchedulingSubject(
+                .map(name -> TestSubjects.of(
                         new ClusterName(name),
                         new ClusterTraits(Map.of(Dimension.FLEET, Set.of("fleet"), Dimension.TEAM, Set.of(name))),
                         3,
-                        0,
-                        Duration.ofHours(6)))
+                        0))
                 .toList();
         return Scenario.fromStart(
                 ProgramRoster.of(ProgramSerializer.parse(program), fleet), MONDAY, RandomnessModel.DEFAULT);

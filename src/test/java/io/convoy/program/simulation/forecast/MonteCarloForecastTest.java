@@ -10,6 +10,7 @@ import io.convoy.program.rules.selection.Dimension;
 import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.simulation.run.RandomnessModel;
 import io.convoy.program.simulation.run.Scenario;
+import io.convoy.program.simulation.run.TestSubjects;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +50,6 @@ class MonteCarloForecastTest {
 
     private static SchedulingSubject cluster(String name, int nodes) {
         ClusterTraits traits = new ClusterTraits(Map.of(Dimension.FLEET, Set.of("fleet")));
-        return new SchedulingSubject(new ClusterName(name), traits, nodes, 1L << 30, Duration.ofHours(1));
+        return TestSubjects.of(new ClusterName(name), traits, nodes, 1L << 30);
     }
 }

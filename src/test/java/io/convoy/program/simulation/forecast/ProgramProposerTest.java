@@ -14,6 +14,7 @@ import io.convoy.program.rules.model.Wave;
 import io.convoy.program.rules.selection.ClusterTraits;
 import io.convoy.program.rules.selection.Dimension;
 import io.convoy.program.rules.selection.SchedulingSubject;
+import io.convoy.program.simulation.run.TestSubjects;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ class ProgramProposerTest {
 
     /** Eight clusters are in staging, and 32 in production. */
     private static final List<SchedulingSubject> FLEET = IntStream.range(0, 40)
-            .mapToObj(number -> new SchedulingSubject(
+            .mapToObj(number -> TestSubjects.of(
                     new ClusterName("c" + number),
                     new ClusterTraits(Map.of(
                             Dimension.KIND,
@@ -40,8 +41,7 @@ class ProgramProposerTest {
                             Dimension.TIER,
                             Set.of("tier-" + (1 + number % 3)))),
                     3 + number,
-                    0,
-                    Duration.ofHours(6)))
+                    0))
             .toList();
 
     @Test
@@ -95,12 +95,11 @@ class ProgramProposerTest {
     void theLabelWaveDecidesAndUnlabelledClustersFollow() {
         List<String> labels = List.of("10", "", "Wave 2", "Pilot", "2");
         List<SchedulingSubject> fleet = IntStream.range(0, labels.size())
-                .mapToObj(number -> new SchedulingSubject(
+                .mapToObj(number -> TestSubjects.of(
                         new ClusterName("c" + number),
                         new ClusterTraits(Map.of(Dimension.ofLabel("wave"), Set.of(labels.get(number)))),
                         3,
-                        0,
-                        Duration.ofHours(6)))
+                        0))
                 .toList();
 
         assertThat(ProgramProposer.propose(fleet).waves())
@@ -167,13 +166,12 @@ class ProgramProposerTest {
     }
 
     private static SchedulingSubject labelled(String name, String wave, String environment) {
-        return new SchedulingSubject(
+        return TestSubjects.of(
                 new ClusterName(name),
                 new ClusterTraits(
                         Map.of(Dimension.ofLabel("wave"), Set.of(wave), Dimension.ENVIRONMENT, Set.of(environment))),
                 3,
-                0,
-                Duration.ofHours(6));
+                0);
     }
 
     @ParameterizedTest

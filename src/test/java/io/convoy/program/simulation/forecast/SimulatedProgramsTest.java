@@ -9,13 +9,15 @@ import io.convoy.audit.replay.rules.HistoryReport;
 import io.convoy.audit.replay.rules.Violation;
 import io.convoy.common.base.Digest;
 import io.convoy.migration.execution.run.ClientDowntime;
+import io.convoy.migration.plan.model.WorkInFlight;
 import io.convoy.program.rules.admission.AdmissionDecision;
 import io.convoy.program.rules.admission.ClusterAdmission;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.admission.ProgramSituation;
+import io.convoy.program.rules.estimate.EstimatedStep;
+import io.convoy.program.rules.estimate.StepTime;
 import io.convoy.program.simulation.run.RandomPrograms;
 import io.convoy.program.simulation.run.Scenario;
-import io.convoy.program.simulation.run.SimulatedStep;
 import io.convoy.program.simulation.run.SimulationListener;
 import io.convoy.program.simulation.run.SimulationResult;
 import io.convoy.program.simulation.run.Simulator;
@@ -23,6 +25,8 @@ import io.convoy.program.simulation.run.StepSchedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -77,18 +81,29 @@ class SimulatedProgramsTest {
         assertThat(listRulesBrokenAfterEdit(histories, "\"downtime\":{\"expected\":", "\"downtime\":{\"expected\":9"))
                 .as("downtimes that do not fit their windows")
                 .containsExactly("window");
+        assertThat(listRulesBrokenAfterEdit(histories, "\"copy\":true", "\"copy\":false"))
+                .as("other steps in copy windows")
+                .containsExactly("window");
     }
 
-    /** Inserts three steps of ten minutes before each cluster's cutover. */
+    /** Inserts three steps before each cluster's cutover, which overrun their ten minutes. */
     private static Scenario withDowntimes(Scenario scenario) {
         ClientDowntime downtime = new ClientDowntime(5, 7, Duration.ofMinutes(30));
-        List<SimulatedStep> inserted = Stream.of("stop-clients", "compare", "start-clients")
-                .map(name -> SimulatedStep.interruptible(name, Duration.ofMinutes(10), 8)
-                        .withDowntime(downtime))
+        List<EstimatedStep> inserted = Stream.of("stop-clients", "compare", "start-clients")
+                .map(name -> new EstimatedStep(
+                        name,
+                        name,
+                        Duration.ofMinutes(10),
+                        StepTime.ofWork(Duration.ofMinutes(40)),
+                        WorkInFlight.NONE,
+                        name.equals("compare"),
+                        false,
+                        OptionalInt.empty(),
+                        Optional.of(downtime)))
                 .toList();
         List<StepSchedule> schedules = scenario.schedules().stream()
                 .map(schedule -> {
-                    List<SimulatedStep> steps = new ArrayList<>(schedule.steps());
+                    List<EstimatedStep> steps = new ArrayList<>(schedule.steps());
                     steps.addAll(downtime.stop(), inserted);
                     return StepSchedule.of(steps);
                 })

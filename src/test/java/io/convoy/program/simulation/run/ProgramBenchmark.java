@@ -9,9 +9,7 @@ import io.convoy.program.rules.selection.ClusterTraits;
 import io.convoy.program.rules.selection.Dimension;
 import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.simulation.forecast.ClusterOrderOptimizer;
-import io.convoy.program.simulation.forecast.MonteCarloForecast;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -73,19 +70,6 @@ class ProgramBenchmark {
     }
 
     @Test
-    void coverageOfTheNinetiethPercentile() {
-        Scenario scenario = Program2023.scenario(Program2023.program(), RandomnessModel.DEFAULT);
-        Instant p90 = MonteCarloForecast.of(scenario, 1000, 1, () -> {}).end().p90();
-        long runsWithinP90 = LongStream.range(0, 1000)
-                .parallel()
-                .filter(seed -> !Simulator.simulate(scenario, 1_000_000 + seed)
-                        .lastEnd()
-                        .isAfter(p90))
-                .count();
-        System.out.printf("P90 covers %.1f %% of 1,000 other outcomes%n", runsWithinP90 / 10.0);
-    }
-
-    @Test
     void tenThousandClusters() {
         ProgramRoster roster = randomRoster(1, 10_000);
         System.gc();
@@ -131,14 +115,8 @@ class ProgramBenchmark {
         traits.put(Dimension.ZOOKEEPER, Set.of("zk" + (number % 7 == 0 ? random.nextInt(10) : 100 + number)));
         int nodes = 3 + (int) (Math.exp(random.nextGaussian()) * 6);
         long bytes = (long) (nodes * (200L << 30) * Math.exp(0.8 * random.nextGaussian()));
-        io.convoy.program.rules.selection.DurationModel durationModel =
-                io.convoy.program.rules.selection.DurationModel.DEFAULT;
-        Duration expectedDuration = durationModel
-                .preparationTime()
-                .plus(durationModel.estimateStreaming(nodes, bytes))
-                .plus(durationModel.completionTime());
-        return new SchedulingSubject(
-                new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, expectedDuration);
+
+        return TestSubjects.of(new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes);
     }
 
     private static long threadCpuNanos() {

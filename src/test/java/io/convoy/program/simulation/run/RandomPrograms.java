@@ -1,6 +1,7 @@
 package io.convoy.program.simulation.run;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.program.rules.admission.Hold;
 import io.convoy.program.rules.admission.HoldScope;
 import io.convoy.program.rules.admission.ProgramRoster;
@@ -49,9 +50,11 @@ public final class RandomPrograms {
         }
         Program program = ProgramSerializer.parse(randomProgramYaml()).withCutovers(randomCutovers());
         FailureModel failureModel = new FailureModel(
-                random.nextInt(3) * 0.03, random.nextDouble(), Duration.ofHours(2), Duration.ofHours(20));
+                random.nextInt(3) * 0.24, random.nextDouble(), Duration.ofHours(2), Duration.ofHours(20));
         RandomnessModel randomness = new RandomnessModel(
-                random.nextInt(4) > 0, new DurationCalibration(1, 1.2, 1 + 2 * random.nextDouble()), failureModel);
+                random.nextInt(4) > 0,
+                new DurationCalibration(Map.of(), List.of(), 1 + 2 * random.nextDouble()),
+                failureModel);
         Scenario start = Scenario.fromStart(ProgramRoster.of(program, fleet), START_TIME, randomness);
         return new Scenario(
                 start.roster(), start.schedules(), start.initialSituation(), randomInterventions(), randomness);
@@ -68,8 +71,12 @@ public final class RandomPrograms {
         traits.put(Dimension.ZOOKEEPER, Set.of("zk" + random.nextInt(6)));
         int nodes = 3 + random.nextInt(20);
         long bytes = (1L << 30) * random.nextInt(4000);
-        return new SchedulingSubject(
-                new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, Duration.ofHours(6));
+        return TestSubjects.of(
+                new ClusterName("c" + number),
+                new ClusterTraits(traits),
+                nodes,
+                bytes,
+                new GateWaits(false, number % 2 == 0));
     }
 
     private String randomProgramYaml() {
@@ -102,15 +109,21 @@ public final class RandomPrograms {
 
     private void appendWindows(StringBuilder yaml) {
         if (random.nextBoolean()) {
+            String kind = random.nextBoolean() ? "kafka" : "cassandra";
             yaml.append("windows: [{name: w, select: 'kind=")
-                    .append(random.nextBoolean() ? "kafka" : "cassandra")
+                    .append(kind)
                     .append("', timeZone: ")
                     .append(ZONES.get(random.nextInt(ZONES.size())))
                     .append(", from: '")
                     .append(18 + random.nextInt(5))
                     .append(":00', to: '0")
                     .append(random.nextInt(9))
-                    .append(":00'}]\n");
+                    .append(":00'}")
+                    .append(
+                            random.nextBoolean()
+                                    ? ", {name: c, work: copy, from: '06:00', to: '17:00', select: 'kind=" + kind + "'}"
+                                    : "")
+                    .append("]\n");
         }
         if (random.nextInt(3) == 0) {
             yaml.append("freezes: [{name: f, timeZone: Europe/Berlin, from: 2026-03-2")

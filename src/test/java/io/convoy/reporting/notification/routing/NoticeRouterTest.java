@@ -13,11 +13,10 @@ import io.convoy.program.people.Person;
 import io.convoy.program.people.ProgramRole;
 import io.convoy.program.rules.selection.ClusterTraits;
 import io.convoy.program.rules.selection.Dimension;
-import io.convoy.program.rules.selection.SchedulingSubject;
+import io.convoy.program.simulation.run.TestSubjects;
 import io.convoy.reporting.notification.model.NoticeKind;
 import io.convoy.reporting.notification.model.Route;
 import io.convoy.reporting.notification.model.RouteDefinition;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +42,7 @@ class NoticeRouterTest {
     private static ClusterContact contact(String name, String customer, String... addresses) {
         ClusterTraits traits = new ClusterTraits(Map.of(Dimension.CUSTOMER, Set.of(customer)));
         return new ClusterContact(
-                new SchedulingSubject(new ClusterName(name), traits, 3, 0, Duration.ZERO),
+                TestSubjects.of(new ClusterName(name), traits, 3, 0),
                 Optional.of("with-rival"),
                 List.of(addresses),
                 List.of(),
