@@ -14,6 +14,7 @@ import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
@@ -239,7 +240,9 @@ public final class LongMove {
     private void awaitContinuation(Position polled) {
         Instant now = VirtualTime.now();
         if (!convoy.state().isFinal() && polled.isSameAs(convoy.position())) {
-            tables.nextPollAt = convoy.window
+            tables.nextPollAt = (CopySteps.includes(polled.plan().steps().get(polled.step()))
+                            ? convoy.window.forCopies()
+                            : convoy.window)
                     .findNextOpening(Duration.ZERO, now)
                     .filter(opening -> now.isBefore(opening) && convoy.state().isDriven())
                     .orElse(now.plus(world.longestSkip()));

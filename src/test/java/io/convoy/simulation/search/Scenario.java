@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 record Scenario(Strategy strategy, long seed, Chosen options, List<Event> events) {
 
     static final Choice WINDOW = Choice.of("window", "always", "always", "always", "nights");
+    /** Whether the nights are followed by a copy window. */
+    static final Choice COPY_WINDOW = Choice.of("copy-window", "none", "days");
+
     static final Choice ANSWER_DELAY = Choice.of("answers", "10m", "1m", "1h", "5h");
 
     private static final Pattern HEADING = Pattern.compile("(\\S+) seed (\\d+)(.*)");
@@ -26,7 +29,9 @@ record Scenario(Strategy strategy, long seed, Chosen options, List<Event> events
     }
 
     static List<Choice> listOptions(Strategy strategy) {
-        return Stream.concat(Stream.of(WINDOW, ANSWER_DELAY, GateOptions.GATES), strategy.listOptions().stream())
+        return Stream.concat(
+                        Stream.of(WINDOW, COPY_WINDOW, ANSWER_DELAY, GateOptions.GATES),
+                        strategy.listOptions().stream())
                 .toList();
     }
 

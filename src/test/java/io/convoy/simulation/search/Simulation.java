@@ -56,6 +56,7 @@ final class Simulation {
     private final Trace trace;
     private final OnCallInvariants onCall;
     private final UnattendedGateInvariants gates;
+    private final WindowInvariants windows;
     private final Set<String> reachedSteps = new HashSet<>();
     private String step = "";
     private Instant steppedAt = VirtualTime.now();
@@ -65,11 +66,9 @@ final class Simulation {
     Simulation(World world, Chosen options, Coverage coverage) {
         this.world = world;
         this.coverage = coverage;
-        this.move = new LongMove(
-                world.beans(),
-                world,
-                options.is(Scenario.WINDOW, "nights") ? LongMove.NIGHTLY : LongMove.ALWAYS,
-                options.duration(Scenario.ANSWER_DELAY));
+        this.windows = WindowInvariants.of(options);
+        this.move =
+                new LongMove(world.beans(), world, windows.toProgramText(), options.duration(Scenario.ANSWER_DELAY));
         this.convoy = move.convoy();
         this.convoyFaults = new ConvoyFaults(convoy);
         this.faults = Stream.concat(Stream.of(convoyFaults.list()), world.listFaults(convoy).stream())
@@ -126,10 +125,12 @@ final class Simulation {
     private void execute(List<Event> events) {
         convoy.get(ConvoyLink.class).observeChanges(change -> trace.record("Convoy: " + change));
         VirtualTime.observeEvents(() -> world.checkInvariants(convoy.isUp()));
+        convoy.get(ConvoyLink.class).observeChanges(windows::recordChange);
         world.begin(convoy);
         for (int polls = 0; !convoy.state().isFinal(); polls++) {
             followStep(events);
             Position position = convoy.position();
+            Instant polledAt = VirtualTime.now();
             move.pollAndWait(attempt -> {
                 attempt.ifPresent(polled -> coverage.recordPoll(position, polled));
                 trace.record(step + " " + convoy.state().word() + " "
@@ -137,6 +138,7 @@ final class Simulation {
                 world.checkInvariants(convoy.isUp());
                 onCall.observe();
                 attempt.ifPresent(polled -> gates.observe(position, polled));
+                windows.checkPoll(convoy, position, polledAt, attempt);
             });
             if (!convoy.state().isFinal() && position.isSameAs(convoy.position())) {
                 checkProgress(polls);
