@@ -1,4 +1,4 @@
-# The program that moves inventory/fleet-2023.yaml in nine months, five to ten clusters at any time. Simulate it:
+# The program that moves inventory/fleet-2023.yaml, five to ten clusters at any time. Simulate it:
 #   ./convoy simulate inventory/fleet-2023.yaml --program inventory/program-2023.yaml --from 2023-03-01
 apiVersion: convoy/v1
 kind: Program
@@ -18,6 +18,7 @@ windows:
   - {name: europe-west, select: region=aws/eu-west-1, timeZone: Europe/Dublin, days: [MONDAY, TUESDAY, WEDNESDAY, THURSDAY, FRIDAY], from: "08:00", to: "18:00"}
   - {name: europe-central, select: region=gcp/europe-west1, timeZone: Europe/Brussels, days: [MONDAY, TUESDAY, WEDNESDAY, THURSDAY, FRIDAY], from: "08:00", to: "18:00"}
   - {name: australia, select: region=aws/ap-southeast-2, timeZone: Australia/Sydney, days: [MONDAY, TUESDAY, WEDNESDAY, THURSDAY, FRIDAY], from: "08:00", to: "18:00"}
+  - {name: copies, select: "tier!=gold", work: copy, from: "00:00", to: "00:00"}
 freezes:
   - {name: easter, from: 2023-04-07, to: 2023-04-10, reason: "few people are there"}
   - {name: peak-season, select: tier=gold, timeZone: America/New_York, from: 2023-11-20, to: 2023-11-28, reason: "the busiest week of the year"}
@@ -67,4 +68,3 @@ waves:
 dependencies:
   - {clusters: kind=cassandra, after: kind=kafka, sharing: team}
 failures: {share: 0.05}
-pace: {bytesPerSecondPerNode: 20MiB, preparation: PT16H, completion: P3D}

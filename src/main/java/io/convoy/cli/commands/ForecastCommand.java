@@ -7,10 +7,12 @@ import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.ScheduleText;
 import io.convoy.cli.output.TimestampFormatter;
+import io.convoy.program.simulation.forecast.LimitCost;
 import io.convoy.web.api.program.ForecastBody;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -49,7 +51,25 @@ final class ForecastCommand implements Callable<Integer> {
         session.printMessages(forecast.left().entrySet().stream()
                 .map(cluster -> cluster.getKey() + " never ends: " + cluster.getValue())
                 .toList());
+        forecast.analysis().ifPresent(analysis -> {
+            printSection(
+                    "Where the days go, summed over the clusters:",
+                    analysis.shares().stream()
+                            .map(share -> share.title() + ": " + share.describeAmount())
+                            .toList());
+            printSection(
+                    "What would save most:",
+                    analysis.savings().stream().map(LimitCost::describeSaving).toList());
+        });
         return 0;
+    }
+
+    private void printSection(String heading, List<String> lines) {
+        if (!lines.isEmpty()) {
+            session.printMessages(
+                    Stream.concat(Stream.of("", heading), lines.stream().map(line -> "  " + line))
+                            .toList());
+        }
     }
 
     private static void addRow(ArrayNode rows, String name, ForecastBody.Finish finish) {

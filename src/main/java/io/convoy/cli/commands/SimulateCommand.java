@@ -22,7 +22,6 @@ import io.convoy.program.simulation.forecast.ProposalOptions;
 import io.convoy.program.simulation.forecast.WaveLabelWarnings;
 import io.convoy.program.simulation.run.RandomnessModel;
 import io.convoy.program.simulation.run.Scenario;
-import io.convoy.program.simulation.run.Simulator;
 import io.convoy.reporting.chart.SimulationChart;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -135,9 +134,7 @@ final class SimulateCommand implements Callable<Integer> {
         report.printDates(ScheduleSnapshot.of(scenario.initialSituation(), scenario, Map.of(), List.of())
                 .schedule());
         report.printCriticalChain(expectedRun);
-        report.printRuleCosts(LimitCost.estimateAll(effectiveProgram, variant -> Simulator.simulate(
-                        createScenario(variant, fleet).withRandomness(RandomnessModel.DETERMINISTIC), seed)
-                .duration()));
+        report.printRuleCosts(LimitCost.estimateAll(scenario, () -> {}));
         report.printUnfinishedClusters(expectedRun);
         writeGanttChart(out, expectedRun);
         return 0;

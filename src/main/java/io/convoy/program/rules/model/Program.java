@@ -140,6 +140,21 @@ public record Program(
                 limits, windows, freezes, waves, List.of(), failures, pace, hooks, deadline, cutovers, healthChecks);
     }
 
+    public Program withPace(DurationModel newPace) {
+        return new Program(
+                limits,
+                windows,
+                freezes,
+                waves,
+                dependencies,
+                failures,
+                Optional.of(newPace),
+                hooks,
+                deadline,
+                cutovers,
+                healthChecks);
+    }
+
     public DurationModel durationModelOrDefault() {
         return pace.orElse(DurationModel.DEFAULT);
     }

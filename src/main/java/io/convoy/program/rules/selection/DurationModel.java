@@ -31,4 +31,8 @@ public record DurationModel(
     public Duration answerTime() {
         return answers.orElse(Duration.ofDays(1));
     }
+
+    public DurationModel withAnswers(Duration time) {
+        return new DurationModel(bytesPerSecondPerNode, preparation, completion, Optional.of(time));
+    }
 }

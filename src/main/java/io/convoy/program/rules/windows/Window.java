@@ -194,6 +194,23 @@ public record Window(
                 work);
     }
 
+    /** Returns a window in which the same clusters may copy at any time, with the plan's throttle. */
+    public Window toPermanentCopyWindow() {
+        return new Window(
+                name + "-copies",
+                select,
+                timeZone,
+                Set.of(),
+                Optional.of(LocalTime.MIDNIGHT),
+                Optional.of(LocalTime.MIDNIGHT),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(WindowWork.COPY));
+    }
+
     private List<Span> dailyOpenings(Instant since, Instant until) {
         List<Span> openings = new ArrayList<>();
         LocalDate lastDay = LocalDate.ofInstant(until, zone());

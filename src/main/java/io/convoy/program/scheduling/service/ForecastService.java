@@ -32,7 +32,9 @@ public class ForecastService {
     private final ForecastWorker worker;
 
     ForecastService(KeyedTasksFactory tasksFactory) {
-        worker = new ForecastWorker(tasksFactory.create("Simulating"), ForecastSnapshot::of);
+        worker = new ForecastWorker(
+                tasksFactory.create("Simulating"),
+                (source, checkpoint) -> ForecastSnapshot.of(source, checkpoint).withAnalysis(checkpoint));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.convoy.program.scheduling.service;
 
 import io.convoy.program.simulation.forecast.CriticalChain;
 import io.convoy.program.simulation.forecast.MonteCarloForecast;
+import io.convoy.program.simulation.forecast.TimeAnalysis;
 import java.time.Instant;
 
 /**
@@ -10,8 +11,10 @@ import java.time.Instant;
  *
  * @param source the schedule that was simulated
  * @param forecast the percentiles from simulations with random durations and failures
+ * @param analysis empty except in the forecast of the stored program
  */
-public record ForecastSnapshot(ScheduleSnapshot source, MonteCarloForecast forecast, CriticalChain criticalChain) {
+public record ForecastSnapshot(
+        ScheduleSnapshot source, MonteCarloForecast forecast, CriticalChain criticalChain, TimeAnalysis analysis) {
 
     private static final long SEED = 1;
     private static final int MAX_SIMULATIONS = 200;
@@ -33,7 +36,14 @@ public record ForecastSnapshot(ScheduleSnapshot source, MonteCarloForecast forec
         return new ForecastSnapshot(
                 source,
                 MonteCarloForecast.of(source.scenario(), simulationCount, SEED, checkpoint),
-                CriticalChain.of(source.scenario(), checkpoint));
+                CriticalChain.of(source.scenario(), checkpoint),
+                TimeAnalysis.NONE);
+    }
+
+    ForecastSnapshot withAnalysis(Runnable checkpoint) {
+        return source.schedule().status() == ProgramSchedule.Status.SCHEDULED
+                ? new ForecastSnapshot(source, forecast, criticalChain, TimeAnalysis.of(source.scenario(), checkpoint))
+                : this;
     }
 
     /** Returns the instant from which the simulations start, which is when the schedule was computed. */

@@ -2,9 +2,11 @@ package io.convoy.program.scheduling.timeline;
 
 import io.convoy.program.rules.windows.Span;
 import io.convoy.program.scheduling.service.ForecastService;
+import io.convoy.program.scheduling.service.ForecastSnapshot;
 import io.convoy.program.scheduling.service.ScheduleService;
 import io.convoy.program.scheduling.service.ScheduleSnapshot;
 import io.convoy.program.scheduling.timeline.Timeline.Outcome;
+import io.convoy.program.simulation.forecast.TimeAnalysis;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,5 +47,13 @@ public class TimelineService {
     /** Returns the current timeline without P90 ends and the critical chain, and so without starting a forecast. */
     public Timeline scheduledTimeline(Span range) {
         return new TimelineBuilder(schedules.currentSnapshot(), Optional.empty()).build(range);
+    }
+
+    /** Returns the analysis of a recent forecast, without waiting for one. */
+    public TimeAnalysis readAnalysis() {
+        return forecasts
+                .findRecent(schedules.currentSnapshot(), Duration.ZERO)
+                .map(ForecastSnapshot::analysis)
+                .orElse(TimeAnalysis.NONE);
     }
 }

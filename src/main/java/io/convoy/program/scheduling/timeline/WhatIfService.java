@@ -11,13 +11,11 @@ import io.convoy.program.scheduling.service.ForecastSnapshot;
 import io.convoy.program.scheduling.service.ProgramService;
 import io.convoy.program.scheduling.service.ScheduleService;
 import io.convoy.program.simulation.forecast.ClusterOrderOptimizer;
-import io.convoy.program.simulation.forecast.ExpectedSchedule;
 import io.convoy.program.simulation.forecast.LimitCost;
 import io.convoy.program.simulation.forecast.ProgramPatcher;
 import io.convoy.program.simulation.forecast.ProgramProposer;
 import io.convoy.program.simulation.forecast.ProposalOptions;
 import io.convoy.program.simulation.forecast.WaveLabelWarnings;
-import io.convoy.program.simulation.run.Scenario;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -90,16 +88,8 @@ public class WhatIfService {
      */
     public List<LimitCost> estimateRuleCosts() {
         Runnable checkpoint = forecasts.createCheckpoint(() -> false);
-        return runExclusively(() -> {
-            Scenario scenario = schedules.currentSnapshot().scenario();
-            List<SchedulingSubject> fleet = listFleet();
-            return LimitCost.estimateAll(scenario.roster().program(), program -> {
-                checkpoint.run();
-                return ExpectedSchedule.of(scenario.withRoster(ProgramRoster.of(program, fleet)))
-                        .result()
-                        .duration();
-            });
-        });
+        return runExclusively(
+                () -> LimitCost.estimateAll(schedules.currentSnapshot().scenario(), checkpoint));
     }
 
     /** Returns a copy of a migration program with proposed waves that cover the whole inventory. */

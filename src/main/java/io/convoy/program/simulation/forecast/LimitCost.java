@@ -1,14 +1,21 @@
 package io.convoy.program.simulation.forecast;
 
+import io.convoy.common.base.DurationText;
+import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.model.Limit;
 import io.convoy.program.rules.model.Limits;
 import io.convoy.program.rules.model.Program;
+import io.convoy.program.rules.model.ProgramMember;
 import io.convoy.program.rules.model.Wave;
+import io.convoy.program.rules.selection.SchedulingSubject;
+import io.convoy.program.simulation.run.Scenario;
+import io.convoy.program.simulation.run.Simulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The time that one scheduling rule, such as a concurrency limit, adds to a fleet's migration, assuming that every step
@@ -26,6 +33,10 @@ public record LimitCost(String what, String title, Duration sooner) {
      */
     private static final int NO_LIMIT = 1_000_000;
 
+    public String describeSaving() {
+        return DurationText.format(sooner) + " sooner without the " + title;
+    }
+
     /** The migration schedule (program) with the named rule removed. */
     private record RelaxedProgram(String ruleName, String title, Program program) {
 
@@ -37,9 +48,20 @@ public record LimitCost(String what, String title, Duration sooner) {
     /**
      * Estimates how much time each scheduling rule adds, by removing one rule at a time. The largest cost comes first.
      *
-     * @param durationOf computes how long the fleet's migration takes under a given set of rules
+     * @param checkpoint called often; it stops the computation by throwing
      */
-    public static List<LimitCost> estimateAll(Program program, Function<Program, Duration> durationOf) {
+    public static List<LimitCost> estimateAll(Scenario scenario, Runnable checkpoint) {
+        Program program = scenario.roster().program();
+        List<SchedulingSubject> fleet =
+                scenario.roster().members().stream().map(ProgramMember::subject).toList();
+        Function<Program, Duration> durationOf = variant -> {
+            checkpoint.run();
+            return Simulator.simulate(
+                            scenario.withRoster(ProgramRoster.of(variant, fleet))
+                                    .withoutRandomness(),
+                            1)
+                    .duration();
+        };
         Duration baseline = durationOf.apply(program);
         return listRelaxedPrograms(program).parallelStream()
                 .map(variant -> new LimitCost(
@@ -71,6 +93,14 @@ public record LimitCost(String what, String title, Duration sooner) {
         }
         if (!program.windows().isEmpty()) {
             variants.add(new RelaxedProgram("windows", program.withWindowsAndFreezes(List.of(), program.freezes())));
+            variants.add(new RelaxedProgram(
+                    "windows for copies (work: copy)",
+                    "windows for copies",
+                    program.withWindowsAndFreezes(
+                            program.windows().stream()
+                                    .flatMap(window -> Stream.of(window, window.toPermanentCopyWindow()))
+                                    .toList(),
+                            program.freezes())));
         }
         if (!program.freezes().isEmpty()) {
             variants.add(new RelaxedProgram("freezes", program.withWindowsAndFreezes(program.windows(), List.of())));
@@ -81,6 +111,10 @@ public record LimitCost(String what, String title, Duration sooner) {
         if (!program.cutovers().isEmpty()) {
             variants.add(new RelaxedProgram("cutovers", "agreed cutover dates", program.withCutovers(List.of())));
         }
+        variants.add(new RelaxedProgram(
+                "pace.answers",
+                "waits for people",
+                program.withPace(program.durationModelOrDefault().withAnswers(Duration.ZERO))));
         variants.add(new RelaxedProgram("soak of waves and clusters", withWaves(program, LimitCost::withoutSoak)));
         variants.add(new RelaxedProgram("order of waves", withWaves(program, LimitCost::withoutOrdering)));
         return variants;

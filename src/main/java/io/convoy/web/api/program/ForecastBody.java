@@ -4,6 +4,7 @@ import io.convoy.program.scheduling.service.ForecastSnapshot;
 import io.convoy.program.scheduling.service.ProgramSchedule;
 import io.convoy.program.simulation.forecast.ChainLink;
 import io.convoy.program.simulation.forecast.MonteCarloForecast;
+import io.convoy.program.simulation.forecast.TimeAnalysis;
 import io.convoy.program.simulation.forecast.TimePercentiles;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  * @param unfinished the number of simulations in which some cluster never finished
  * @param left the reason why a cluster would never finish, by cluster name
  * @param deadlineChance the share of simulations that ended by the deadline, from 0 to 1, if a deadline is set
+ * @param analysis where the time goes and what would save most; servers up to 0.4.0 omit it
  */
 public record ForecastBody(
         Finish end,
@@ -27,7 +29,8 @@ public record ForecastBody(
         int runs,
         int unfinished,
         Map<String, String> left,
-        Optional<Double> deadlineChance) {
+        Optional<Double> deadlineChance,
+        Optional<TimeAnalysis> analysis) {
 
     /**
      * The percentiles of a simulated end time, each as an instant or {@code never}.
@@ -64,6 +67,7 @@ public record ForecastBody(
                 forecast.simulationCount(),
                 forecast.unfinishedCount(),
                 left,
-                forecast.deadlineChance());
+                forecast.deadlineChance(),
+                Optional.of(snapshot.analysis()));
     }
 }

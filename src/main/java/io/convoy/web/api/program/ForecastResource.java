@@ -29,7 +29,7 @@ class ForecastResource {
     @Operation(
             summary = "Forecast the end dates of the program and each wave at 50, 80 and 90 % probability, and list"
                     + " the clusters that determine them",
-            description = "Convoy simulates the rest of the program 200 times, using the speed of earlier steps. The"
+            description = "Convoy simulates the rest of the program 200 times, with the observed rates and answers. The"
                     + " value `never` means that the program may not end; `left` then names the clusters that would"
                     + " not be migrated, each with the reason.")
     public ForecastBody getForecast(@Context HttpServerResponse response) {

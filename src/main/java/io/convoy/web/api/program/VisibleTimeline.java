@@ -6,6 +6,7 @@ import io.convoy.program.rules.windows.Span;
 import io.convoy.program.scheduling.timeline.CalendarEntry;
 import io.convoy.program.scheduling.timeline.Timeline;
 import io.convoy.program.scheduling.timeline.TimelineService;
+import io.convoy.program.simulation.forecast.TimeAnalysis;
 import io.convoy.web.api.http.CallerIdentity;
 import io.convoy.web.api.http.CallerPermissions;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,6 +42,11 @@ public class VisibleTimeline {
 
     public Timeline loadTimeline(Span span) {
         return TenantRedactor.redactTimeline(timelines.currentTimeline(span, FORECAST_TIMEOUT), permissions);
+    }
+
+    /** The analysis sums up all clusters, so it is empty for a caller who may see only some. */
+    public TimeAnalysis loadAnalysis() {
+        return permissions.canSeeAllClusters() ? timelines.readAnalysis() : TimeAnalysis.NONE;
     }
 
     /**

@@ -8,6 +8,7 @@ import io.convoy.program.scheduling.service.ProgramSchedule;
 import io.convoy.program.scheduling.state.FleetStatus;
 import io.convoy.program.scheduling.state.MigrationStatusService;
 import io.convoy.program.scheduling.timeline.Timeline;
+import io.convoy.program.simulation.forecast.TimeAnalysis;
 import io.convoy.web.api.http.RequiresPermission;
 import io.convoy.web.api.program.HealthCheckBody;
 import io.convoy.web.api.program.VisibleSchedule;
@@ -77,6 +78,7 @@ class ProgramResource {
             ScheduleFigures figures,
             @Nullable Instant latest,
             GanttModel gantt,
+            TimeAnalysis analysis,
             List<LimitMeter> limits,
             List<Hold> holds,
             List<HealthCheckBody> checks,
@@ -111,6 +113,7 @@ class ProgramResource {
                         selectedZoom == Zoom.ALL ? input.fullRange() : range,
                         page.zone(),
                         wave -> open.isEmpty() ? isSmall : open.contains(wave)),
+                timelines.loadAnalysis(),
                 summary.listLimitMeters(),
                 timeline.holds(),
                 summary.isVisible()

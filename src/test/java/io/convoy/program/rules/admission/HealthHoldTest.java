@@ -3,6 +3,7 @@ package io.convoy.program.rules.admission;
 import static io.convoy.program.rules.admission.ProgramFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.migration.plan.model.WorkInFlight;
 import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.rules.model.HealthCheck;
 import io.convoy.program.rules.selection.Selector;
@@ -125,12 +126,13 @@ class HealthHoldTest {
     }
 
     private static boolean isHeld(int place, NextStep step) {
-        return StepAdmission.findInterruption(
+        return StepAdmission.findReasonToRest(
                         toRoster("waves: [{name: x, clusters: [a, b]}]")
                                 .members()
                                 .get(place),
                         List.of(holdSince(NOON)),
                         step,
+                        step.interruptible() ? WorkInFlight.NONE : WorkInFlight.STOPPED_CLIENTS,
                         NOON)
                 .isPresent();
     }

@@ -33,7 +33,7 @@ class ProgramSerializerTest {
             dependencies:
               - {clusters: kind=cassandra, after: kind=kafka, sharing: "label:app"}
             failures: {share: 0.1}
-            pace: {bytesPerSecondPerNode: 30MiB, preparation: PT1H}
+            pace: {bytesPerSecondPerNode: 30MiB, preparation: PT1H, answers: 4h}
             """;
 
     @Test
@@ -128,6 +128,8 @@ class ProgramSerializerTest {
                 "limits: {onCall: {people: 0, clustersEach: 2}}|/limits/onCall|No cluster would ever start",
                 "limits: {rules: [{by: region, nodes: 0}]}|/limits/rules/0|A limit of 0 nodes would never let anything"
                         + " move",
+                "pace: {answers: -PT1H}|/pace/answers|Write a duration from 0s to 365d",
+                "windows: [{name: w, cron: 0 1 * * *, lasts: 1h, work: copies}]|/windows/0/work|'copies' is not valid here: write one of all, copy",
                 "pace: {bytesPerSecondPerNode: 0B}|/pace/bytesPerSecondPerNode|The rate must be 1B or more",
                 "limits: {rules: [{by: colour, clusters: 1}]}|/limits/rules/0/by|'colour' is not a property that"
                         + " clusters are counted by",

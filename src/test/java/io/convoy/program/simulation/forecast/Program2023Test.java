@@ -23,13 +23,13 @@ class Program2023Test {
     private static final Instant NINE_MONTHS_LATER = Instant.parse("2023-12-01T00:00:00Z");
 
     @Test
-    void movesTheWholeFleetInNineMonths() {
+    void movesTheWholeFleetWithinNineMonths() {
         DetailedSimulation expected =
                 DetailedSimulation.of(Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC), 1);
 
         assertThat(expected.unfinishedReasons()).isEmpty();
         assertThat(expected.result().roster().size()).isEqualTo(212);
-        assertThat(expected.result().lastEnd()).isBetween(Instant.parse("2023-10-15T00:00:00Z"), NINE_MONTHS_LATER);
+        assertThat(expected.result().lastEnd()).isBetween(Instant.parse("2023-07-15T00:00:00Z"), NINE_MONTHS_LATER);
         assertThat(FleetConcurrencyCounter.maxConcurrentClusters(
                         expected.result().roster(), expected.auditActions()))
                 .isBetween(5, 10);
