@@ -57,7 +57,8 @@ class MoveDatesTest {
     private static final String NIGHTS = "windows: [{name: nights, from: '22:00', to: '06:00'}]\n";
     private static final String NIGHTS_AND_COPIES =
             NIGHTS.replace("]", ", {name: days, work: copy, from: '06:00', to: '22:00'}]");
-    private static final String WAIVED = ", keepOldData: 7d, waivers: {'gate:point-of-no-return': approved}";
+    private static final String WAIVED =
+            ", keepOldData: 7d, waivers: [{name: 'gate:point-of-no-return', reason: approved}]";
     private static final Cluster LARGE = cassandra("large", 60, "110TiB", "");
 
     @Test
