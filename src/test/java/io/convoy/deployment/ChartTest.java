@@ -181,6 +181,15 @@ class ChartTest {
     }
 
     @Test
+    void theGkeValuesInstallTheLoginCommandAndOpenOnlyTheMetadataServer() {
+        List<Manifest> manifests = HelmChart.renderManifests(Map.of(), Path.of("k8s/chart/gke.yaml"));
+
+        assertThat(one(manifests, "Deployment").findAllValues("mountPath")).contains("/usr/local/bin");
+        assertThat(one(manifests, "NetworkPolicy").findAllValues("cidr"))
+                .containsExactly("0.0.0.0/0", "::/0", "169.254.169.254/32", "169.254.169.252/32");
+    }
+
+    @Test
     void podValuesReachThePodAndCannotChangeItsSelector() {
         Manifest deployment = one(HelmChart.renderManifests(POD_VALUES), "Deployment");
 

@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.net.HttpURLConnection;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Implements {@link KubernetesApi} with the fabric8 client. */
 final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
@@ -218,9 +220,23 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
      */
     private <T> T execute(String subject, Supplier<T> request) {
         try {
+            return sendWithValidToken(request);
+        } catch (KubernetesClientException e) {
+            KubernetesException failedLogin = ExceptionUtils.throwableOfType(e, KubernetesException.class);
+            throw failedLogin == null ? translateException(subject, e) : failedLogin;
+        }
+    }
+
+    private <T> T sendWithValidToken(Supplier<T> request) {
+        try {
             return request.get();
         } catch (KubernetesClientException e) {
-            throw translateException(subject, e);
+            if (e.getCode() == HttpURLConnection.HTTP_UNAUTHORIZED
+                    && client.getConfiguration().getOauthTokenProvider() instanceof RenewedToken token) {
+                token.renew();
+                return request.get();
+            }
+            throw e;
         }
     }
 

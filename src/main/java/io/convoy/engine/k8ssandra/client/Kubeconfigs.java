@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.fabric8.kubernetes.api.model.NamedAuthInfo;
@@ -7,16 +8,19 @@ import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Loads kubeconfig files, and rejects two mistakes that the Kubernetes client hides: it replaces an unknown context
- * with the current one, and it continues anonymously if the user's login command fails.
- */
+/** Loads kubeconfig files. The Kubernetes client would replace an unknown context with the current one, and ignore {@code tokenFile}. */
 final class Kubeconfigs {
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(30);
+
     private Kubeconfigs() {}
 
     /**
@@ -31,31 +35,47 @@ final class Kubeconfigs {
                 .filter(candidate -> name.equals(candidate.getName()) && candidate.getContext() != null)
                 .findFirst()
                 .orElseThrow(() -> new KubernetesException("The kubeconfig has no context '" + name + "'", true));
-        Config config = Config.fromKubeconfig(name, file);
-        if (config.getAutoOAuthToken() == null
-                && config.getClientCertData() == null
-                && config.getClientCertFile() == null) {
-            findLoginCommand(orEmpty(kubeconfig.getUsers()), context).ifPresent(command -> {
-                throw new KubernetesException(
-                        "Context '" + name + "' of the kubeconfig logs in with the command '" + command
-                                + "', which returned no credentials. Check that it is installed where Convoy runs, and that it succeeds there",
-                        false);
-            });
+        AuthInfo user = orEmpty(kubeconfig.getUsers()).stream()
+                .filter(candidate ->
+                        Objects.equals(candidate.getName(), context.getContext().getUser()))
+                .findFirst()
+                .map(NamedAuthInfo::getUser)
+                .orElseGet(AuthInfo::new);
+        ExecConfig exec = user.getExec();
+        // The merge would run the command itself.
+        user.setExec(null);
+        Config config = Config.empty();
+        KubeConfigUtils.merge(config, name, kubeconfig);
+        Path path = file.toPath().toAbsolutePath();
+        if (user.getTokenFile() != null && !user.getTokenFile().isEmpty()) {
+            Path tokenFile = path.resolveSibling(user.getTokenFile());
+            config.setOauthTokenProvider(new RenewedToken(readToken(tokenFile), () -> readToken(tokenFile)));
+        } else if (exec != null) {
+            logIn(config, new LoginCommand(exec, path, name, LOGIN_TIMEOUT));
         }
         return config;
     }
 
-    private static Optional<String> findLoginCommand(List<NamedAuthInfo> users, NamedContext context) {
-        return users.stream()
-                .filter(user ->
-                        Objects.equals(user.getName(), context.getContext().getUser()))
-                .findFirst()
-                .map(NamedAuthInfo::getUser)
-                .map(AuthInfo::getExec)
-                .map(ExecConfig::getCommand);
+    private static void logIn(Config config, LoginCommand command) {
+        JsonNode credentials = command.run();
+        if (credentials.hasNonNull("clientKeyData")) {
+            config.setClientCertData(credentials.path("clientCertificateData").asText());
+            config.setClientKeyData(credentials.path("clientKeyData").asText());
+        }
+        config.setOauthTokenProvider(new RenewedToken(
+                credentials.path("token").asText(""),
+                () -> command.run().path("token").asText("")));
     }
 
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
+    private static String readToken(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException e) {
+            throw new KubernetesException("The kubeconfig's tokenFile " + file + " cannot be read", false);
+        }
+    }
+
+    static <T> List<T> orEmpty(@Nullable List<T> list) {
         return list == null ? List.of() : list;
     }
 }

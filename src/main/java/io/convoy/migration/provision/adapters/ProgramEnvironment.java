@@ -61,7 +61,7 @@ public final class ProgramEnvironment {
      * @param isReadByConvoy whether an inventory or the server's configuration may use a variable of this name as a
      *     secret
      */
-    static ProgramEnvironment inheritWithoutSecrets(
+    public static ProgramEnvironment inheritWithoutSecrets(
             Map<String, String> serverEnvironment, Predicate<String> isReadByConvoy) {
         Map<String, String> variables = new HashMap<>(serverEnvironment);
         variables
@@ -72,6 +72,12 @@ public final class ProgramEnvironment {
                                         && SECRET_NAME.matcher(name).matches())
                                 || isReadByConvoy.test(name)));
         return new ProgramEnvironment(variables);
+    }
+
+    public ProgramEnvironment with(Map<String, String> moreVariables) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.putAll(moreVariables);
+        return new ProgramEnvironment(all);
     }
 
     public Map<String, String> variables() {

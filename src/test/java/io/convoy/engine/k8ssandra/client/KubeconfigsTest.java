@@ -3,10 +3,12 @@ package io.convoy.engine.k8ssandra.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.ExecConfigBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +24,8 @@ class KubeconfigsTest {
 """);
 
         assertThat(Kubeconfigs.load(write("cat", credential.toString()), Optional.empty())
-                        .getAutoOAuthToken())
+                        .getOauthTokenProvider()
+                        .getToken())
                 .isEqualTo("fresh");
     }
 
@@ -41,6 +44,32 @@ class KubeconfigsTest {
 
         assertThatThrownBy(() -> Kubeconfigs.load(file, Optional.of("west")))
                 .hasMessage("The kubeconfig has no context 'west'");
+    }
+
+    @Test
+    void aFailedLoginShowsItsErrorButNoSecret() {
+        assertThatThrownBy(() ->
+                        runScript("echo half-a-token; echo AccessDenied for $0 >&2; exit 254", Duration.ofMinutes(1)))
+                .hasMessageEndingWith("exited with 254: AccessDenied for --client-secret=***")
+                .hasMessageNotContaining("half-a-token");
+    }
+
+    @Test
+    void aLoginThatHangsIsStopped() {
+        assertThatThrownBy(() -> runScript("exec tail -f /dev/null", Duration.ofMillis(100)))
+                .hasMessageContaining("did not end within");
+    }
+
+    private void runScript(String script, Duration timeout) {
+        new LoginCommand(
+                        new ExecConfigBuilder()
+                                .withCommand("sh")
+                                .withArgs("-c", script, "--client-secret=hunter2")
+                                .build(),
+                        directory,
+                        "east",
+                        timeout)
+                .run();
     }
 
     private File write(String command, String argument) throws IOException {
