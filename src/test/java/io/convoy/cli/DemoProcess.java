@@ -3,13 +3,16 @@ package io.convoy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cli.demo.ConvoyJvm;
+import io.convoy.cli.demo.TriageWatch;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Runs the demo in its own process, as a new user would. The exit code shows whether data was lost, and the last lines
@@ -18,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class DemoProcess {
 
     private static final long TIMEOUT_MINUTES = 30;
+    private static final Pattern CONSOLE_URL = Pattern.compile("in the console: (http://127\\.0\\.0\\.1:\\d+)");
 
     private DemoProcess() {}
 
@@ -40,11 +44,15 @@ final class DemoProcess {
         // On SIGTERM the demo stops its own servers, which also closes its output.
         CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES).execute(demo::destroy);
         List<String> outputLines = new ArrayList<>();
-        try (BufferedReader output = demo.inputReader()) {
-            output.lines().peek(System.out::println).forEach(outputLines::add);
+        try (BufferedReader output = demo.inputReader();
+                TriageWatch triage = new TriageWatch()) {
+            output.lines().peek(System.out::println).forEach(line -> {
+                outputLines.add(line);
+                CONSOLE_URL.matcher(line).results().forEach(url -> triage.start(URI.create(url.group(1))));
+            });
+            assertThat(demo.waitFor()).as(String.join("\n", outputLines)).isZero();
+            triage.assertNoHarmWasClaimed();
         }
-
-        assertThat(demo.waitFor()).as(String.join("\n", outputLines)).isZero();
         return String.join("\n", outputLines);
     }
 

@@ -53,6 +53,7 @@ class KafkaStrategiesIT {
                 target: {%s, clientsQuiet: 10s, datacenters: [{name: new, replaces: old, nodes: [{name: new-1, address: 127.33.2.1, rack: new-r1}]}]}
             """;
 
+    private final TriageWatch triage = new TriageWatch();
     private TestConvoy convoy;
 
     @BeforeEach
@@ -65,6 +66,7 @@ class KafkaStrategiesIT {
 
     @AfterEach
     void endEverything() {
+        triage.close();
         convoy.close();
         discard();
     }
@@ -204,9 +206,11 @@ class KafkaStrategiesIT {
     private Set<String> move(Map<String, Runnable> people) {
         convoy.approvePlan(convoy.createPlan());
         convoy.startWave("trips");
+        triage.start(convoy.url());
         Set<String> killed = convoy.finishKilledInEachPhase(convoy.awaitRunId(1), people);
         System.out.println("Convoy was killed in " + killed);
         assertThat(convoy.isAuditIntact()).isTrue();
+        triage.assertNoHarmWasClaimed();
         return killed;
     }
 }

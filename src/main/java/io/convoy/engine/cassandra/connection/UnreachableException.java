@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.connection;
 
 import io.convoy.common.base.Failures;
 import io.convoy.common.base.Texts;
+import java.io.InvalidClassException;
 import java.net.ConnectException;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.exception.ExceptionUtils;
@@ -33,6 +34,15 @@ public final class UnreachableException extends RuntimeException {
         return Stream.concat(Stream.of(this), Stream.of(getSuppressed()))
                 .flatMap(ExceptionUtils::stream)
                 .anyMatch(cause -> cause.getClass() == ConnectException.class);
+    }
+
+    /** Returns whether JMX has answered with a refusal. A failed check of a role arrives as a class that Convoy does not load. */
+    public boolean isAccessDenied() {
+        return Stream.concat(Stream.of(this), Stream.of(getSuppressed()))
+                .flatMap(ExceptionUtils::stream)
+                .anyMatch(cause -> cause instanceof SecurityException
+                        || cause instanceof ClassNotFoundException
+                        || cause instanceof InvalidClassException);
     }
 
     /** Truncates a message from a node. Such messages are stored at every poll and can be arbitrarily long. */

@@ -14,12 +14,14 @@ import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,9 +35,15 @@ final class CassandraLatencyProbe implements LatencyProbe {
 
     private static final List<String> FAILURE_METRICS = List.of("Timeouts", "Unavailables", "Failures");
 
-    private final CassandraConnections connections;
+    /** The moving average of one failure stays above this rate for about three minutes. */
+    private static final double NEGLIGIBLE_RATE = 0.001;
 
-    CassandraLatencyProbe(CassandraConnections connections) {
+    private final CassandraConnections connections;
+    private final Clock clock;
+    private final FailureRates failureRates = new FailureRates();
+
+    CassandraLatencyProbe(CassandraConnections connections, Clock clock) {
+        this.clock = clock;
         this.connections = connections;
     }
 
@@ -74,7 +82,9 @@ final class CassandraLatencyProbe implements LatencyProbe {
                         address -> datacenters.test(clusterConnections
                                         .storageService(address)
                                         .datacenter())
-                                ? clusterConnections.jmxNode(address).call(CassandraLatencyProbe::readLatencies)
+                                ? clusterConnections
+                                        .jmxNode(address)
+                                        .call(beans -> readLatencies(beans, cluster.name() + "/" + address))
                                 : List.<ClientLatency>of(),
                         connections.executor())
                 .results()
@@ -84,18 +94,26 @@ final class CassandraLatencyProbe implements LatencyProbe {
                 .toList());
     }
 
-    private static List<ClientLatency> readLatencies(MBeanServerConnection beans) throws IOException, JMException {
+    /** Leaves out requests that have failed lately if there is no earlier reading, because that may have been before the run. */
+    private List<ClientLatency> readLatencies(MBeanServerConnection beans, String node)
+            throws IOException, JMException {
         List<ClientLatency> latencies = new ArrayList<>();
         for (String scope : List.of("Read", "Write")) {
-            double failureRate = 0;
+            long failures = 0;
+            double averageRate = 0;
             for (String name : FAILURE_METRICS) {
-                failureRate += readMetric(beans, scope, name, "OneMinuteRate");
+                failures += Math.round(readMetric(beans, scope, name, "Count"));
+                averageRate += readMetric(beans, scope, name, "OneMinuteRate");
+            }
+            OptionalDouble failureRate = failureRates.update(node + "/" + scope, failures, clock.instant());
+            if (failureRate.isEmpty() && averageRate > NEGLIGIBLE_RATE) {
+                continue;
             }
             latencies.add(new ClientLatency(
                     fromMicros(readMetric(beans, scope, "Latency", "50thPercentile")),
                     fromMicros(readMetric(beans, scope, "Latency", "99thPercentile")),
                     readMetric(beans, scope, "Latency", "OneMinuteRate"),
-                    failureRate));
+                    failureRate.orElse(0)));
         }
         return latencies;
     }

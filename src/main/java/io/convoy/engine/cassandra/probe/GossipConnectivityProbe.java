@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.StorageService;
+import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.NodeDirectory;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -63,12 +65,9 @@ final class GossipConnectivityProbe implements ConnectivityProbe {
                         .map(NodeDirectory.Entry::address)
                         .toList()
                 : List.copyOf(members);
-        NodeResponses<View> views = NodeResponses.queryAll(
-                addresses,
-                address -> new View(
-                        nodes.storageService(address).datacenter(),
-                        nodes.storageService(address).readNodeState()),
-                connections.executor());
+        Set<String> denying = ConcurrentHashMap.newKeySet();
+        NodeResponses<View> views =
+                NodeResponses.queryAll(addresses, address -> readView(nodes, address, denying), connections.executor());
         if (members.isEmpty() && !views.results().isEmpty()) {
             // The views name nodes by addresses that are known only after the ring has been read.
             return Connectivity.UNKNOWN;
@@ -92,7 +91,7 @@ final class GossipConnectivityProbe implements ConnectivityProbe {
                 .map(address -> new Server(
                         hostOf.apply(address),
                         network.findPort(NetworkFlow.Kind.MANAGEMENT, address),
-                        views.results().containsKey(address)
+                        views.results().containsKey(address) || denying.contains(address)
                                 ? PortState.OPEN
                                 : views.refusing().contains(address) ? PortState.REFUSED : PortState.NO_ANSWER,
                         seenUp.isEmpty()
@@ -106,7 +105,21 @@ final class GossipConnectivityProbe implements ConnectivityProbe {
                         hostOf.apply(to),
                         network.findPort(NetworkFlow.Kind.REPLICATION, to),
                         ""))));
-        return new Connectivity(servers, links);
+        return new Connectivity(servers, links, List.of(), denying.isEmpty());
+    }
+
+    /** A node denies JMX calls while it lacks a quorum for the roles. It gives no view then, but the network to it works. */
+    private static View readView(ClusterConnections nodes, String address, Set<String> denying) {
+        try {
+            return new View(
+                    nodes.storageService(address).datacenter(),
+                    nodes.storageService(address).readNodeState());
+        } catch (UnreachableException e) {
+            if (e.isAccessDenied()) {
+                denying.add(address);
+            }
+            throw e;
+        }
     }
 
     /** Returns the running peers that each node cannot reach. */

@@ -14,7 +14,7 @@ public record LatencyTrend(ClientLatency first, ClientLatency recent) {
 
     private static final Duration MAX_SAMPLE_AGE = Duration.ofMinutes(5);
 
-    /** The nodes report a decaying average, which stays above zero long after a single timeout. */
+    /** Kafka reports a decaying average, which stays above zero long after a single timeout. */
     private static final double MIN_FAILED_SHARE = 0.001;
 
     private static final Duration MIN_SLOW_P99 = Duration.ofMillis(50);
@@ -28,9 +28,10 @@ public record LatencyTrend(ClientLatency first, ClientLatency recent) {
     public Optional<Condition> findCondition() {
         double failedShare = Math.min(1, recent.failures() / recent.requests());
         if (failedShare >= MIN_FAILED_SHARE) {
-            return Optional.of(MonitorCode.REQUESTS_FAILING
-                    .toCondition(String.format(Locale.ROOT, "%.1f %% of the requests fail.", failedShare * 100))
-                    .withCertainty(Condition.Certainty.OBSERVED));
+            return Optional.of(MonitorCode.REQUESTS_FAILING.toCondition(String.format(
+                    Locale.ROOT,
+                    "The nodes count %.1f %% of their requests as failed, including internal and retried ones.",
+                    failedShare * 100)));
         }
         boolean isSlow = recent.p99().compareTo(MIN_SLOW_P99) > 0
                 && recent.p99().compareTo(first.p99().multipliedBy(2)) > 0;

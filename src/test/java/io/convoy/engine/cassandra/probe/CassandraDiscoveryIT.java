@@ -21,6 +21,7 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.migration.execution.run.ClientLatency;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,7 @@ class CassandraDiscoveryIT {
 
     @Test
     void theNodesReportClientLatency() {
-        CassandraLatencyProbe probe = new CassandraLatencyProbe(rig.connections());
+        CassandraLatencyProbe probe = new CassandraLatencyProbe(rig.connections(), Clock.systemUTC());
         ClusterConnections clusterConnections = rig.connections().forCluster(rig.cluster());
 
         // A node reckons its rates every five seconds.

@@ -9,6 +9,7 @@ import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.SamplePlans;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.Undo;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,23 @@ class CassandraLatencyProbeTest {
         assertThat(CassandraLatencyProbe.listUnverifiedDatacenters(new Position(plan, 0, RunState.Direction.FORWARD)))
                 .containsExactly("new");
         assertThat(CassandraLatencyProbe.listUnverifiedDatacenters(new Position(plan, 1, RunState.Direction.FORWARD)))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyFailuresBetweenTwoSamplesCount() {
+        FailureRates rates = new FailureRates();
+
+        assertThat(rates.update("node", 500, Instant.EPOCH))
+                .as("before the run")
+                .isEmpty();
+        assertThat(rates.update("node", 500, Instant.ofEpochSecond(60))).hasValue(0);
+        assertThat(rates.update("node", 620, Instant.ofEpochSecond(120))).hasValue(2);
+        assertThat(rates.update("node", 7, Instant.ofEpochSecond(180)))
+                .as("after a restart")
+                .isEmpty();
+        assertThat(rates.update("node", 9, Instant.ofEpochSecond(9_000)))
+                .as("in a later run")
                 .isEmpty();
     }
 }

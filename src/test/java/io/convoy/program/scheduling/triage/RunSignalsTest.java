@@ -66,7 +66,7 @@ class RunSignalsTest {
     @Test
     void failingSlowAndVanishedRequestsAreReported() {
         rig.sample = new LatencySample(NOW, TriageRig.latency(30, 1000, 5));
-        assertThat(rig.assess()).containsExactly(YES, NO, NO);
+        assertThat(rig.assess()).containsExactly(POSSIBLY, NO, POSSIBLY);
         rig.sample = new LatencySample(NOW, TriageRig.latency(61, 1000, 0));
         assertThat(rig.assess()).containsExactly(POSSIBLY, NO, POSSIBLY);
         rig.sample = new LatencySample(NOW, TriageRig.latency(30, 20, 0));
