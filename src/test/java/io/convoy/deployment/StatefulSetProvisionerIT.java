@@ -155,7 +155,7 @@ class StatefulSetProvisionerIT {
     private static List<PodStart> checkLifecycle(OrderDocument order) throws IOException {
         String name = "events-" + order.node();
         List<PodStart> starts = new CopyOnWriteArrayList<>();
-        Kubelet kubelet = new Kubelet(API, pod -> {
+        Kubelet kubelet = new Kubelet(API, pod -> Optional.of("lab"), pod -> {
             if (pod.name().equals(name + "-0")) {
                 starts.add(new PodStart(
                         find(LabResourceKind.SECRET, name).orElseThrow(),

@@ -15,6 +15,7 @@ import io.convoy.lab.kubernetes.KubernetesObject;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabCluster;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,15 +72,20 @@ public final class K8ssandraDemoCluster implements DemoCluster {
 
     /**
      * Returns the environment variables that the Convoy server needs for this cluster. They let it read secret files
-     * from the demo's directory, and mark the CQL login of the Kubernetes operators as a tool, so that its connections
+     * from the demo's directory, and mark the CQL login of the simulated operators as a tool, so that its connections
      * do not count as application clients.
      */
     @Override
     public Map<String, String> secrets() {
-        return Map.of(
-                "CONVOY_SECRETS_DIRECTORIES", directory.toString(),
-                "CONVOY_CASSANDRA_TOOLS_CLIENTS", LabAccounts.OPERATOR,
-                "CONVOY_CASSANDRA_PASSWORD", OrdersDemoCluster.randomPassword());
+        Map<String, String> variables = new HashMap<>(Map.of(
+                "CONVOY_SECRETS_DIRECTORIES",
+                directory.toString(),
+                "CONVOY_CASSANDRA_PASSWORD",
+                OrdersDemoCluster.randomPassword()));
+        if (!K8ssandraLab.hasRealOperators()) {
+            variables.put("CONVOY_CASSANDRA_TOOLS_CLIENTS", LabAccounts.OPERATOR);
+        }
+        return variables;
     }
 
     @Override
@@ -135,7 +141,7 @@ public final class K8ssandraDemoCluster implements DemoCluster {
                 CassandraDemoWorkload.REQUESTS_PER_SECOND / layout.datacenters().size());
     }
 
-    private CqlClientConfig applicationClientConfig(String datacenter) {
+    CqlClientConfig applicationClientConfig(String datacenter) {
         return LabAccounts.applicationLogin(kubernetes().findNodeAddresses(datacenter), datacenter);
     }
 

@@ -33,6 +33,7 @@ public final class CassandraWitness implements AutoCloseable {
     private static final long TICK_MILLIS = 250;
 
     private final SwitchableClient<WitnessStatements> client;
+    private final String keyspace;
     private final int writesPerSecond;
     private final AcknowledgedRows rows = new AcknowledgedRows();
     private final ErrorTally errors = new ErrorTally();
@@ -44,9 +45,10 @@ public final class CassandraWitness implements AutoCloseable {
     private final Thread worker = new Thread(this::runUntilStopped, "witness");
     private volatile boolean stopped;
 
-    private CassandraWitness(CqlClientConfig clientConfig, int writesPerSecond) {
+    private CassandraWitness(CqlClientConfig clientConfig, String keyspace, int writesPerSecond) {
+        this.keyspace = keyspace;
         this.client =
-                new SwitchableClient<>(clientConfig, KEYSPACE, session -> new WitnessStatements(session, KEYSPACE));
+                new SwitchableClient<>(clientConfig, keyspace, session -> new WitnessStatements(session, keyspace));
         this.writesPerSecond = writesPerSecond;
         worker.setDaemon(true);
     }
@@ -56,8 +58,14 @@ public final class CassandraWitness implements AutoCloseable {
      * them.
      */
     public static void createSchema(CqlClientConfig operator, Map<String, Integer> replicationFactors) {
+        createSchema(operator, KEYSPACE, replicationFactors);
+    }
+
+    /** Each further witness of a cluster needs a keyspace of its own. */
+    public static void createSchema(
+            CqlClientConfig operator, String keyspace, Map<String, Integer> replicationFactors) {
         try (CqlSession session = operator.connect(CqlClientConfig.SCHEMA_TIMEOUT)) {
-            WitnessStatements.createSchema(session, new KeyspaceLayout.NetworkTopology(KEYSPACE, replicationFactors));
+            WitnessStatements.createSchema(session, new KeyspaceLayout.NetworkTopology(keyspace, replicationFactors));
         }
     }
 
@@ -67,7 +75,11 @@ public final class CassandraWitness implements AutoCloseable {
      * @param writesPerSecond the write rate; every write is followed by one read
      */
     public static CassandraWitness start(CqlClientConfig clientConfig, int writesPerSecond) {
-        CassandraWitness witness = new CassandraWitness(clientConfig, writesPerSecond);
+        return start(clientConfig, KEYSPACE, writesPerSecond);
+    }
+
+    public static CassandraWitness start(CqlClientConfig clientConfig, String keyspace, int writesPerSecond) {
+        CassandraWitness witness = new CassandraWitness(clientConfig, keyspace, writesPerSecond);
         witness.worker.start();
         return witness;
     }
@@ -156,7 +168,7 @@ public final class CassandraWitness implements AutoCloseable {
      */
     public Map<String, Long> countMissingByNode(CqlClientConfig clientConfig, BitSet acknowledged) {
         try (CqlSession session = clientConfig.connect()) {
-            WitnessStatements reader = new WitnessStatements(session, KEYSPACE);
+            WitnessStatements reader = new WitnessStatements(session, keyspace);
             return reader.countMissingByNode(acknowledged, clientConfig.contactPoints());
         }
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Simulates how cass-operator reconciles a CassandraDatacenter: it creates the StatefulSets, starts Cassandra in their
- * pods, creates the roles and reports the status. Unlike the real operator, it starts all pods at once.
+ * pods, creates the roles and reports the status.
  */
 final class CassandraDatacenterReconciler {
 
@@ -69,18 +69,20 @@ final class CassandraDatacenterReconciler {
         ResourceStatus.writeIfChanged(api, LabResourceKind.CASSANDRA_DATACENTER, resource, status);
     }
 
-    /** Starts Cassandra in every pod that waits for it. Ready pods are seeds; while there is none, the first pod is. */
+    /** Starts Cassandra in one pod at a time. Ready pods are seeds; while there is none, the first pod is. */
     private void startPods(List<KubernetesObject> pods) {
         boolean hasSeed = pods.stream().anyMatch(pod -> pod.hasLabel(K8ssandraNames.POD_SEED, "true"));
+        boolean isStarting = pods.stream().anyMatch(pod -> pod.hasLabel(K8ssandraNames.POD_STATE, STARTING));
         for (KubernetesObject pod : pods) {
-            if (pod.hasLabel(K8ssandraNames.POD_STATE, CassandraDatacenterSpec.READY_TO_START)
+            if (!isStarting
+                    && pod.hasLabel(K8ssandraNames.POD_STATE, CassandraDatacenterSpec.READY_TO_START)
                     && !addressOf(pod).isEmpty()) {
                 if (!hasSeed) {
                     labelPod(pod, Map.of(K8ssandraNames.POD_SEED, "true"));
-                    hasSeed = true;
                 }
                 new ManagementClient(addressOf(pod)).startCassandra();
                 labelPod(pod, Map.of(K8ssandraNames.POD_STATE, STARTING));
+                isStarting = true;
             } else if (pod.hasLabel(K8ssandraNames.POD_STATE, STARTING) && pod.hasCondition("Ready")) {
                 labelPod(pod, Map.of(K8ssandraNames.POD_STATE, STARTED, K8ssandraNames.POD_SEED, "true"));
             }

@@ -104,6 +104,12 @@ record CassandraDatacenterSpec(KubernetesObject resource) {
                 .setAll(selector);
         set.withObject("/spec/volumeClaimTemplates/0")
                 .set("spec", resource.spec().at("/storageConfig/cassandraDataVolumeClaimSpec"));
+        resource.spec()
+                .path("racks")
+                .valueStream()
+                .filter(entry -> entry.path("name").asText().equals(rack) && entry.has("nodeAffinityLabels"))
+                .forEach(entry ->
+                        set.withObject("/spec/template/spec").set("nodeSelector", entry.get("nodeAffinityLabels")));
         ArrayNode variables = set.withArray("/spec/template/spec/containers/0/env");
         variables
                 .addObject()

@@ -78,7 +78,8 @@ record CassandraPodSpec(String context, KubernetesObject pod) {
         JsonNode config = readConfig();
         String clusterName = config.at("/cluster-info/name").asText();
         Map<String, String> settings = TestClusterSettings.of(clusterName, seeds);
-        // This is the default of the pod's image.
+        // These are the defaults of the pod's image.
+        settings.remove("auto_bootstrap");
         settings.put("num_tokens", "16");
         config.path("cassandra-yaml").properties().stream()
                 .filter(entry -> !LAB_MANAGED_SETTINGS.contains(entry.getKey()))

@@ -17,7 +17,7 @@ import java.util.function.BiFunction;
 
 /**
  * Starts the Cassandra pods of one Kubernetes cluster, and keeps their volumes. A volume is a lab node's directory: it
- * outlives the pod, keeps its address, and is deleted with its claim.
+ * outlives the pod, and is deleted with its claim. Each pod gets another address than its predecessor.
  */
 final class CassandraPods {
 
@@ -48,8 +48,7 @@ final class CassandraPods {
             earlier.lastPod().node().retire();
         }
         NodeOrder order = spec.buildOrder(List.of(NodeOrder.ADDRESS_PLACEHOLDER), Map.of());
-        LabNode node =
-                lab.defineCassandraCluster(order.cluster(), List.of(order)).requireNode(order.node());
+        LabNode node = lab.directory().registerAtNewAddress(order);
         CassandraPod runningPod =
                 new CassandraPod(cluster.api(), provisioner, spec, node, managementApis.apply(pod, node));
         volumesByClaimPath.put(spec.claimPath(), new Volume(claimUid, runningPod));

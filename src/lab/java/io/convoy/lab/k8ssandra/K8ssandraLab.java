@@ -52,6 +52,14 @@ public final class K8ssandraLab implements AutoCloseable {
                 config: {cassandraYaml: {num_tokens: 16}}
             """;
 
+    private static final String DATACENTER_TEMPLATE = """
+            metadata: {name: %s}
+            size: 2
+            racks:
+              - {name: r1, nodeAffinityLabels: {topology.kubernetes.io/zone: zone-a}}
+              - {name: r2, nodeAffinityLabels: {topology.kubernetes.io/zone: zone-b}}
+            """;
+
     private final Set<String> podsWithFailingRebuild = ConcurrentHashMap.newKeySet();
     private final List<LabWorkerNode> workerNodes = new ArrayList<>();
     private final Operators operators;
@@ -146,6 +154,10 @@ public final class K8ssandraLab implements AutoCloseable {
         }
     }
 
+    public static boolean hasRealOperators() {
+        return RealOperators.findConfiguredDirectory().isPresent();
+    }
+
     public KubernetesLab servers() {
         return servers;
     }
@@ -180,15 +192,15 @@ public final class K8ssandraLab implements AutoCloseable {
      * Creates the source K8ssandraCluster with two nodes in each datacenter, and waits until its operator has completed a
      * pass. If there are data planes, each datacenter goes into the one at its position.
      *
-     * @param extraSpec more keys of the {@code spec}, such as {@code reaper}
+     * @param extraSpec more keys for sections of the {@code spec}, such as {@code reaper}
      */
     public void createCluster(ClusterName name, List<String> datacenters, ObjectNode extraSpec) {
         ObjectNode resource = KubernetesObject.parse(CLUSTER_TEMPLATE.formatted(name));
-        resource.withObject("/spec").setAll(extraSpec);
+        extraSpec.properties().forEach(section -> resource.withObject("/spec/" + section.getKey())
+                .setAll((ObjectNode) section.getValue()));
         Iterator<String> dataPlanes = oldSide.dataPlanes().keySet().iterator();
         for (String datacenter : datacenters) {
-            ObjectNode entry = KubernetesObject.parse(
-                    "{metadata: {name: %s}, size: 2, racks: [{name: r1}, {name: r2}]}".formatted(datacenter));
+            ObjectNode entry = KubernetesObject.parse(DATACENTER_TEMPLATE.formatted(datacenter));
             resource.withArray("/spec/cassandra/datacenters")
                     .add(dataPlanes.hasNext() ? entry.put("k8sContext", dataPlanes.next()) : entry);
         }

@@ -4,9 +4,11 @@ import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.kubernetes.ControlLoop;
 import io.convoy.lab.kubernetes.Kubelet;
 import io.convoy.lab.kubernetes.LabKubernetesCluster;
+import io.convoy.lab.kubernetes.PodScheduler;
 import io.convoy.lab.kubernetes.RunningPod;
 import io.convoy.lab.nodes.Lab;
 import java.time.Duration;
+import java.util.List;
 
 /** Runs the pods of one Kubernetes cluster: the operators and Cassandra. Any other pod is ready without running anything. */
 final class LabWorkerNode implements AutoCloseable {
@@ -18,8 +20,10 @@ final class LabWorkerNode implements AutoCloseable {
     private final ControlLoop loop;
 
     LabWorkerNode(LabKubernetesCluster cluster, KubernetesSide side, Operators operators, Lab lab) {
+        PodScheduler scheduler = new PodScheduler(cluster.api());
+        List.of("zone-a", "zone-b").forEach(scheduler::addNode);
         CassandraPods pods = new CassandraPods(cluster, lab, operators::startManagementApi);
-        Kubelet nodeKubelet = new Kubelet(cluster.api(), pod -> OperatorKind.findInPod(pod)
+        Kubelet nodeKubelet = new Kubelet(cluster.api(), scheduler::selectNode, pod -> OperatorKind.findInPod(pod)
                 .map(operator -> operators.startOperator(operator, pod, cluster, side))
                 .orElseGet(() -> CassandraPodSpec.isCassandraPod(pod) ? pods.start(pod) : RunningPod.idle()));
         this.cassandraPods = pods;

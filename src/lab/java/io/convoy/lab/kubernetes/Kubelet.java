@@ -9,18 +9,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the scheduler and the kubelet of a cluster with one node. It binds every pod to that node, has a runtime
+ * Stands in for the kubelets of a cluster. It binds every pod to the node that a scheduler selects, has a runtime
  * run it, reports its status, and completes its deletion once it has stopped.
  */
 public final class Kubelet {
-
-    private static final String NODE = "lab";
 
     /** A pod that has been started, with the state that was last reported for it. */
     private static final class Worker {
@@ -36,11 +35,16 @@ public final class Kubelet {
     }
 
     private final LabKubernetesClient api;
+    private final Function<KubernetesObject, Optional<String>> scheduler;
     private final Function<KubernetesObject, RunningPod> runtime;
     private final Map<String, Worker> workersByPath = new HashMap<>();
 
-    public Kubelet(LabKubernetesClient api, Function<KubernetesObject, RunningPod> runtime) {
+    public Kubelet(
+            LabKubernetesClient api,
+            Function<KubernetesObject, Optional<String>> scheduler,
+            Function<KubernetesObject, RunningPod> runtime) {
         this.api = api;
+        this.scheduler = scheduler;
         this.runtime = runtime;
     }
 
@@ -62,10 +66,13 @@ public final class Kubelet {
                 api.removePod(pod);
             }
         } else if (!pod.spec().has("nodeName")) {
-            api.createIfAbsent(
-                    path + "/binding",
-                    KubernetesObject.parse("{apiVersion: v1, kind: Binding, metadata: {name: %s}, target: {name: %s}}"
-                            .formatted(pod.name(), NODE)));
+            scheduler
+                    .apply(pod)
+                    .ifPresent(node -> api.createIfAbsent(
+                            path + "/binding",
+                            KubernetesObject.parse(
+                                    "{apiVersion: v1, kind: Binding, metadata: {name: %s}, target: {name: %s}}"
+                                            .formatted(pod.name(), node))));
         } else {
             Worker worker = workersByPath.computeIfAbsent(path, unused -> new Worker(pod.uid(), runtime.apply(pod)));
             // A pod waits until its predecessor of the same name has stopped.

@@ -27,7 +27,7 @@ public final class KubernetesLab implements AutoCloseable {
     public static final String OLD = "old";
     public static final String NEW = "new";
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(6);
     private static final int ETCD_PORT = 2379;
     private static final int ETCD_PEER_PORT = 2380;
     private static final int FIRST_CLUSTER_PORT = 6443;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class LabKubernetesClient {
 
     private static final int CONNECTION_TIMEOUT_MILLIS = 5_000;
-    private static final int REQUEST_TIMEOUT_MILLIS = 30_000;
+    private static final int REQUEST_TIMEOUT_MILLIS = 180_000;
     private static final Pattern OBJECT_PATH =
             Pattern.compile("(?:api|apis/(?<group>[^/]+))/(?<version>[^/]+)(?:/namespaces/(?<namespace>[^/]+))?"
                     + "/(?<plural>[^/]+)/(?<name>[^/]+)(?:/(?<subresource>[^/]+))?");

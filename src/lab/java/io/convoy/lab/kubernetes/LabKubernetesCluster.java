@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** One Kubernetes cluster of the lab: an API server and, once started, its controller manager. */
 public final class LabKubernetesCluster {
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(6);
 
     private final Endpoint endpoint;
     private final Path directory;

@@ -9,6 +9,7 @@ package io.convoy.lab.kubernetes;
 public record LabResourceKind(String group, String plural) {
 
     public static final LabResourceKind NAMESPACE = core("namespaces");
+    public static final LabResourceKind NODE = core("nodes");
     public static final LabResourceKind POD = core("pods");
     public static final LabResourceKind SECRET = core("secrets");
     public static final LabResourceKind VOLUME_CLAIM = core("persistentvolumeclaims");

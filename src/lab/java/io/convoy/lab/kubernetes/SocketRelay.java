@@ -10,10 +10,10 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /** Accepts connections on a TCP or Unix socket, and copies their bytes to and from another socket. It uses only the JDK. */
-final class SocketRelay implements AutoCloseable {
+public final class SocketRelay implements AutoCloseable {
 
     /** Opens the connection to which an accepted one is relayed. */
-    interface Connector {
+    public interface Connector {
         SocketChannel connect(SocketChannel accepted) throws IOException;
     }
 
@@ -25,7 +25,7 @@ final class SocketRelay implements AutoCloseable {
         this.server = server;
     }
 
-    static SocketRelay open(SocketAddress address, Connector connector) throws IOException {
+    public static SocketRelay open(SocketAddress address, Connector connector) throws IOException {
         SocketRelay relay = new SocketRelay(ServerSocketChannel.open(
                         address instanceof UnixDomainSocketAddress
                                 ? StandardProtocolFamily.UNIX

@@ -47,12 +47,25 @@ public record LabDirectory(Path root) {
      */
     LabNode registerNode(NodeOrder order) {
         LabNodeDirectory directory = nodeDirectoryOf(order.cluster().value(), order.node());
-        return PathLocks.withLock(root.resolve("addresses"), () -> storeDescription(order, directory));
+        return PathLocks.withLock(
+                root.resolve("addresses"),
+                () -> storeDescription(
+                        order,
+                        directory,
+                        loadNode(directory)
+                                .map(LabNode::address)
+                                .or(order::address)
+                                .orElseGet(() -> assignAddress(order))));
     }
 
-    private LabNode storeDescription(NodeOrder order, LabNodeDirectory directory) {
-        String address =
-                loadNode(directory).map(LabNode::address).or(order::address).orElseGet(() -> assignAddress(order));
+    /** Registers a node that is not running with a free address. If it exists, it keeps its data. */
+    public LabNode registerAtNewAddress(NodeOrder order) {
+        LabNodeDirectory directory = nodeDirectoryOf(order.cluster().value(), order.node());
+        return PathLocks.withLock(
+                root.resolve("addresses"), () -> storeDescription(order, directory, assignAddress(order)));
+    }
+
+    private LabNode storeDescription(NodeOrder order, LabNodeDirectory directory, String address) {
         NodeDescription description = NodeDescription.of(withImageSettings(order), address);
         directory.create();
         LabFiles.writeAtomically(directory.descriptionFile(), description);

@@ -43,6 +43,7 @@ abstract class K8ssandraMove {
 
     ShopRig rig;
 
+    private final TriageWatch triage = new TriageWatch();
     private final String inventory;
     private final List<Site> sites;
 
@@ -69,6 +70,7 @@ abstract class K8ssandraMove {
 
     @AfterAll
     void endEverything() {
+        triage.close();
         rig.close();
     }
 
@@ -80,6 +82,7 @@ abstract class K8ssandraMove {
         String run = rig.startRun(rig.awaitUnblockedPlan());
         TestConvoy convoy = rig.convoy();
 
+        triage.start(convoy.url());
         convoy.awaitBegun(run, "gate");
         assertThat(rig.readOldReplicas())
                 .containsKeys(sites.stream()
@@ -92,6 +95,7 @@ abstract class K8ssandraMove {
         convoy.killAndRestartAt(run, "decommission-node");
 
         rig.finishAndAssertMigrated(this::deleteKeptVolumes);
+        triage.assertNoHarmWasClaimed();
         sites.forEach(site -> assertThat(listDatacenters(kubernetes.newSide().apiOf(site.plane())))
                 .containsExactly(site.target()));
         assertThat(readToolPasswords(kubernetes.newSide())).isEqualTo(toolPasswords);

@@ -1,13 +1,6 @@
 package io.convoy.cli.demo;
 
-import static org.awaitility.Awaitility.await;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.lab.cassandraclients.ClusterAdministrator;
-import io.convoy.lab.k8ssandra.K8ssandraLab;
-import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
-import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.migration.plan.model.Overview.Site;
 import java.io.IOException;
 import org.junit.jupiter.api.Order;
@@ -50,33 +43,11 @@ class K8ssandraTwoDatacentersIT extends K8ssandraMove {
 
     @Override
     void passEarlierGates(String run) {
-        K8ssandraLab kubernetes = rig.shop().kubernetes();
+
         TestConvoy convoy = rig.convoy();
-        // CREATE TABLE grants permissions at EACH_QUORUM, so it fails while one of a datacenter's two nodes is down.
-        rig.workload().pauseSchemaChangesDuring(() -> {
-            deletePodAndAwaitReturn(kubernetes.oldSide().apiOf("east"), "shop-dc-east-r2-sts-0");
-            awaitAuthQuorum();
-        });
+        rig.evictOldPod("east", "shop-dc-east-r2-sts-0");
         // No client uses dc-east, whose cutover comes first.
         convoy.confirmCurrentStep(run, convoy.awaitStep(run, "gate", step -> true));
         convoy.awaitBegun(run, "cutover-2");
-    }
-
-    private static void deletePodAndAwaitReturn(LabKubernetesClient api, String name) {
-        KubernetesObject lost = read(api, LabResourceKind.POD, name);
-        api.delete(LabResourceKind.POD.pathOf(lost));
-        await().atMost(ShopRig.RUN_TIMEOUT).until(() -> api.get(LabResourceKind.POD.pathOf(lost))
-                .map(KubernetesObject::new)
-                .filter(pod -> !pod.uid().equals(lost.uid()) && pod.hasCondition("Ready"))
-                .isPresent());
-    }
-
-    private void awaitAuthQuorum() {
-        try (ClusterAdministrator operator =
-                ClusterAdministrator.login(rig.shop().operatorClientConfig())) {
-            await().atMost(ShopRig.RUN_TIMEOUT)
-                    .ignoreExceptions()
-                    .untilAsserted(operator::requireAuthQuorumInEachDatacenter);
-        }
     }
 }

@@ -88,6 +88,9 @@ class MachinesToK8ssandraIT {
             spec:
               cassandra:
                 config: {jvmOptions: {heapSize: 256Mi}}
+                racks:
+                  - {name: r1, nodeAffinityLabels: {topology.kubernetes.io/zone: zone-a}}
+                  - {name: r2, nodeAffinityLabels: {topology.kubernetes.io/zone: zone-b}}
                 storageConfig:
                   cassandraDataVolumeClaimSpec: {storageClassName: standard, resources: {requests: {storage: 5Gi}}}
             """;

@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.output.RunView;
 import io.convoy.common.base.ByteSize;
+import io.convoy.lab.cassandraclients.ClusterAdministrator;
 import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
+import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestKafka;
@@ -48,7 +51,9 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorklo
                 () -> new TestConvoy(DEMO_DIRECTORY, K8ssandraDemoCluster.CLUSTER, shop.secrets()));
         shop.start();
         shop.loadData(ByteSize.parse("8MiB"));
-        loadReaperData(shop, layout.datacenters());
+        if (KubernetesObject.parse(layout.extraSpec()).has("reaper")) {
+            loadReaperData(shop, layout.datacenters());
+        }
         TestConvoy convoy = convoyStartup.join();
         convoy.importInventory(shop.completeInventory(inventory).getBytes(StandardCharsets.UTF_8));
         return new ShopRig(shop, convoy, shop.startWorkload(convoy.client()));
@@ -138,6 +143,26 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorklo
         assertThat(finishedRun.summary().state())
                 .as(finishedRun.summary().reason())
                 .isEqualTo(rollBack ? "ROLLED_BACK" : "SUCCEEDED");
+    }
+
+    /** Deletes a pod, and waits until its successor serves at another address. */
+    void evictOldPod(String plane, String name) {
+        LabKubernetesClient api = shop.kubernetes().oldSide().apiOf(plane);
+        String path = LabResourceKind.POD.objectPath(K8ssandraLab.NAMESPACE, name);
+        JsonNode address = api.get(path).orElseThrow().at("/status/podIP");
+        // CREATE TABLE grants permissions at EACH_QUORUM, so it fails while one of a datacenter's two nodes is down.
+        workload.pauseSchemaChangesDuring(() -> {
+            api.delete(path);
+            await().atMost(RUN_TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> api.get(path)
+                    .map(KubernetesObject::new)
+                    .filter(pod -> !pod.status().path("podIP").equals(address) && pod.hasCondition("Ready"))
+                    .isPresent());
+            try (ClusterAdministrator operator = ClusterAdministrator.login(shop.operatorClientConfig())) {
+                await().atMost(RUN_TIMEOUT)
+                        .ignoreExceptions()
+                        .untilAsserted(operator::requireAuthQuorumInEachDatacenter);
+            }
+        });
     }
 
     /** Returns the replica count of each Deployment on the old side, by its context and name. */

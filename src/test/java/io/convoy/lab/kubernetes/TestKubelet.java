@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A minimal kubelet that registers as the node "lab" with an API server. Its only function is to forward ports to pods
+ * A minimal kubelet that registers for every node of an API server. Its only function is to forward ports to pods
  * over WebSocket.
  */
 public final class TestKubelet implements AutoCloseable {
@@ -45,13 +45,16 @@ public final class TestKubelet implements AutoCloseable {
                 .join()
                 .actualPort();
         ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.withObject("/metadata").put("name", "lab");
+
         node.withObject("/status/daemonEndpoints/kubeletEndpoint").put("Port", port);
         node.withArray("/status/addresses")
                 .addObject()
                 .put("type", "InternalIP")
                 .put("address", ADDRESS);
-        api.create("api/v1/nodes", node);
+        api.list(LabResourceKind.NODE.collectionPath())
+                .forEach(existing -> api.mergePatch(
+                        LabResourceKind.NODE.clusterScopedPath(new KubernetesObject(existing).name()) + "/status",
+                        node));
     }
 
     /** Returns the number of connections that are being forwarded. */
