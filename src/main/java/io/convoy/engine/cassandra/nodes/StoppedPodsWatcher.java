@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Names the old nodes that are down after the pause of a cass-operator. It starts and replaces none, so no step would get them back. */
+/** Names the old nodes that are down after the pause of a cass-operator. The warning ends that pause, so that they can start. */
 @Singleton
 final class StoppedPodsWatcher implements RunWatcher {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
@@ -45,9 +45,10 @@ final class StoppedPodsWatcher implements RunWatcher {
                 ? Optional.empty()
                 : Optional.of(Outcome.NeedsOperator.of(
                         RunCode.NODES_DOWN,
-                        "Nodes are down, and a paused cass-operator does not start them: " + names,
-                        List.of("Send POST /api/v0/lifecycle/start to the Management API of each restarted pod."
-                                + " Remove a node that has lost its volume with 'nodetool removenode'."),
+                        "Old nodes are down, so Convoy lets their cass-operator run: " + names,
+                        List.of(
+                                "If a restarted pod stays down, send POST /api/v0/lifecycle/start to its Management API."
+                                        + " Remove a node that has lost its volume with 'nodetool removenode'."),
                         POLL_INTERVAL));
     }
 

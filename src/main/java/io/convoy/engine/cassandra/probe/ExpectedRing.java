@@ -102,9 +102,14 @@ public final class ExpectedRing {
         return departed;
     }
 
-    /** Returns whether the plan knows the node as a member of an old datacenter. */
+    /**
+     * Returns whether the plan knows the node as a member of an old datacenter. A pod that was removed while it was down, and has rejoined
+     * at another address, needs a new decommission.
+     */
     public boolean isOldNode(Peer peer) {
-        return originalLocations.containsKey(plannedAddressOf(peer));
+        String planned = plannedAddressOf(peer);
+        return originalLocations.containsKey(planned)
+                && (planned.equals(peer.address()) || !decommissionedNodes.contains(planned));
     }
 
     /** Returns the number of nodes in each rack of a new datacenter, once it has joined. */

@@ -8,6 +8,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.plan.model.KubernetesStep;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Detects a pause that began after the backup. The run would otherwise take the paused state for the original one. */
 @Singleton
@@ -23,8 +24,11 @@ final class ForgottenPauseProbe implements ForgottenLeaseProbe {
     @Override
     public List<String> describeForgottenLeases(Cluster cluster, Position position) {
 
-        return position.remainingSteps(KubernetesStep.PauseOperators.class)
-                .flatMap(step -> step.operators().stream())
+        return Stream.concat(
+                        position.remainingSteps(KubernetesStep.PauseOperators.class)
+                                .flatMap(step -> step.operators().stream()),
+                        DecommissionPause.listOperators(position).stream())
+                .distinct()
                 .filter(operator -> pauseManager.isPausedWithoutRecord(
                         KubernetesSides.of(cluster, kubernetesClients).source().apiAt(operator.place()), operator))
                 .map(operator -> "The operator " + operator

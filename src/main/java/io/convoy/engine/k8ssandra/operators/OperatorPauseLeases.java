@@ -58,6 +58,11 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
                 .toList();
     }
 
+    @Override
+    public boolean isNeededWhileHeldUp(OperatorPause pause, Position position) {
+        return !DecommissionPause.listOperators(position).contains(pause.operator());
+    }
+
     /** Pauses the operator again if another tool has ended the pause, and logs a warning. */
     @Override
     public void apply(Cluster cluster, OperatorPause pause, Optional<Position> position) {

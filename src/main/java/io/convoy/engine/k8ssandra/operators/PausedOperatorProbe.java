@@ -41,6 +41,7 @@ final class PausedOperatorProbe implements DriftProbe {
         }
         List<Operator> pausedOperators = position.completedSteps(PauseOperators.class)
                 .flatMap(step -> step.operators().stream())
+                .filter(operator -> !DecommissionPause.listOperators(position).contains(operator))
                 .toList();
         return pausedOperators.stream()
                 .flatMap(operator ->

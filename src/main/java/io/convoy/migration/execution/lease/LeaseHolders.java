@@ -13,8 +13,14 @@ public interface LeaseHolders {
      * The state of the run that holds a lease (a temporarily changed setting).
      *
      * @param position the run's current step and direction; empty if the run has ended or its plan cannot be read
+     * @param isHeldUp whether the run is stopped, a hold or a closed window applies, or a person is asked to act
      */
-    record Holder(RunState state, Optional<Position> position) {}
+    record Holder(RunState state, Optional<Position> position, boolean isHeldUp) {
+
+        public Holder(RunState state, Optional<Position> position) {
+            this(state, position, !state.isDriven());
+        }
+    }
 
     Optional<Holder> find(RunId run);
 }

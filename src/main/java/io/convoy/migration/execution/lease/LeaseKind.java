@@ -60,6 +60,11 @@ public interface LeaseKind<T> {
         return true;
     }
 
+    /** Returns whether this lease must outlast a hold, a closed window, a pause or a wait for a person. */
+    default boolean isNeededWhileHeldUp(T stored, Position position) {
+        return true;
+    }
+
     /**
      * Applies the lease's temporary value again where it was lost, for example on a restarted node. The default does
      * nothing, which suffices if a step handler reapplies the value itself.

@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
  * <ul>
  * <li>is unknown or has ended in any way;
  * <li>is past the step that ends the lease (this is never assumed if the run's plan cannot be read); or
- * <li>is paused or needs attention, and this kind of lease is not needed meanwhile.
+ * <li>is paused, needs attention or is otherwise held up, and the lease is not needed meanwhile.
  * </ul>
  *
  * <p>A lease that cannot be restored stays stored and is retried. The reason is logged once, and again when it changes.
@@ -75,13 +75,18 @@ public class LeaseReconciler {
         return problem.map(reason -> "Cannot yet end the lease on " + subject + ": " + reason);
     }
 
-    private static boolean isAbandoned(LeaseKind<?> kind, Cluster cluster, Held<?> lease, Optional<Holder> holder) {
+    private static <T> boolean isAbandoned(LeaseKind<T> kind, Cluster cluster, Held<T> lease, Optional<Holder> holder) {
         if (holder.isEmpty()) {
             return lease.run().isPresent();
         }
         RunState state = holder.get().state();
         return state.isFinal()
                 || !holder.get().position().map(kind::isNeededAt).orElse(true)
+                || (holder.get().isHeldUp()
+                        && !holder.get()
+                                .position()
+                                .map(position -> kind.isNeededWhileHeldUp(lease.stored(), position))
+                                .orElse(true))
                 || (!state.isDriven() && !kind.isNeededWhileIdle(cluster));
     }
 

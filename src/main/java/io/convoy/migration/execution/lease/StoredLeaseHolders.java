@@ -1,6 +1,8 @@
 package io.convoy.migration.execution.lease;
 
 import io.convoy.common.base.RunId;
+import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.lease.LeaseHolders.Holder;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Position;
@@ -38,7 +40,8 @@ class StoredLeaseHolders implements LeaseHolders {
                         toEffectiveState(run),
                         run.state().isFinal()
                                 ? Optional.empty()
-                                : plans.findReadablePlan(run).map(plan -> Position.of(run, plan))));
+                                : plans.findReadablePlan(run).map(plan -> Position.of(run, plan)),
+                        isHeldUp(run)));
     }
 
     /** A restored run counts as stopped until it has been compared with its cluster, even if it is polled or paused. */
@@ -46,5 +49,11 @@ class StoredLeaseHolders implements LeaseHolders {
         return run.state() instanceof RunState.Active state && RestoredRecord.awaitsComparison(notes.open(run.id()))
                 ? state.stoppedByRestore(state.reason())
                 : run.state();
+    }
+
+    private static boolean isHeldUp(Run run) {
+        return !run.state().isDriven()
+                || !run.conditions().listFrom(RunConditions.Source.ADMISSION).isEmpty()
+                || run.conditions().list().stream().anyMatch(condition -> condition.effect() != Effect.WAIT);
     }
 }
