@@ -13,6 +13,7 @@ clusters:
     datacenters:
       - {name: dc_old, racks: [{name: r1, nodes: 1}, {name: r2, nodes: 1}, {name: r3, nodes: 1}]}
     access: # the nodes' addresses and the superuser's login are found there
+      jmx: {command: port-forward} # K8ssandra binds JMX to loopback
       kubernetes: {kubeconfig: file:/etc/convoy/kubeconfig, context: old, namespace: orders, cluster: orders}
     target:
       strategy: k8ssandra-new-cluster

@@ -3,12 +3,20 @@ kind: ChangePlan
 fleet: k8ssandra
 cluster: orders
 strategy: k8ssandra-new-cluster
-summary: "Datacenter dc_new (3 nodes, aws us-east-1) joins cluster orders beside dc_old (3 nodes). It gets every keyspace, is filled from dc_old and compared with it. Then the clients move, Convoy checks that none is left, and dc_old leaves. Until then both datacenters serve requests and every step can be rolled back. The cluster moves from orders/orders of context old to orders/orders of context new on Kubernetes. While it does, the old k8ssandra-operator is paused. The old cass-operator keeps replacing lost pods until the old nodes leave."
+summary: "Datacenter dc_new (3 nodes, aws us-east-1) joins cluster orders beside dc_old (3 nodes). It gets every keyspace, is filled from dc_old and compared with it. Then the clients move, Convoy checks that none is left, and dc_old leaves. Until then both datacenters serve requests and every step can be rolled back. The cluster moves from orders/orders of context old to orders/orders of context new on Kubernetes. While it does, the old k8ssandra-operator is paused. The old cass-operator keeps replacing lost pods until the old nodes leave. Within its Kubernetes cluster, clients reach dc_new at orders-dc-new-service.orders.svc:9042."
 findings:
+  - severity: WARNING
+    subject: GitOps
+    message: "If Argo CD or Flux manages the old side, it would resume the paused operators, and create the old cluster again after its deletion."
+    remedy: "Suspend its sync until the run has ended, and remove the old cluster from the repository without pruning. Add the new one as it is after the run: this plan's manifest names the old nodes."
   - severity: WARNING
     subject: repairs
     message: "Reaper comes along with its schedules, if it keeps them in Cassandra. The new one may begin a repair while data is copied."
     remedy: "Name the old one in access.reaper and the new one in target.access.reaper: Convoy then pauses the schedules, and resumes them on the new side."
+  - severity: WARNING
+    subject: inherited settings
+    message: "The new resource keeps these settings of the old site: cassandra.datacenters.racks.nodeAffinityLabels.topology.kubernetes.io/zone: us-east-1a; cassandra.datacenters.racks.nodeAffinityLabels.topology.kubernetes.io/zone: us-east-1b; cassandra.datacenters.racks.nodeAffinityLabels.topology.kubernetes.io/zone: us-east-1c."
+    remedy: "Change those that do not fit in the template of target.access.kubernetes, such as a host name that both sides would claim. Convoy copies nothing that they refer to."
   - severity: WARNING
     subject: keyspace system_distributed
     message: "It is on SimpleStrategy, which ignores datacenters. With replicas set per datacenter, rows belong on other nodes: reads may miss rows until the following repair has ended."
@@ -23,7 +31,7 @@ findings:
     remedy: Set target.clientsQuiet to the period of the slowest job.
   - severity: NOTE
     subject: network
-    message: "Convoy cannot see whether the new pods reach the old ones on the storage port (7000, or 7001 with encryption), and the other way round."
+    message: "Convoy cannot see whether the new pods reach the old ones on the storage port (7000, or 7001 with encryption), and the other way round. Behind a closed port, the first pod starts a ring of its own."
     remedy: "Try it from a pod of the new side before you approve: nc -vz 127.1.1.1 7000"
   - severity: NOTE
     subject: keyspace archive
@@ -411,7 +419,7 @@ steps:
           to: dc_old
           toHosts: []
           port: 7199
-          purpose: JMX
+          purpose: JMX inside the tunnel port-forward; open the tunnel's own port instead
         - kind: MANAGEMENT
           from: Convoy
           fromHosts: []
@@ -425,7 +433,7 @@ steps:
           to: dc_new
           toHosts: []
           port: 7199
-          purpose: JMX
+          purpose: JMX inside the tunnel port-forward; open the tunnel's own port instead
         - kind: MANAGEMENT
           from: Convoy
           fromHosts: []
@@ -634,7 +642,7 @@ steps:
       coordinator: dc_old
     undo:
       why: A repair only adds missing data to replicas.
-    why: "With Reaper over JMX, a node admits only Cassandra's roles to JMX, and the new nodes have none yet. Their operator has given them replicas of system_auth, but does not repair it."
+    why: "With Reaper or an older operator, a node admits only Cassandra's roles to JMX, and the new nodes have none yet. Their operator has given them replicas of system_auth, but does not repair it."
     expected: PT1M
     limit: PT15M
   - id: 220-join-dc_new

@@ -74,6 +74,13 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
+  # These two rules show why pods do not start. The binding limits the second to its own namespace.
+  - apiGroups: [""]
+    resources: [events, resourcequotas]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [get, create, patch, delete]
@@ -111,7 +118,7 @@ subjects:
     name: convoy
     namespace: convoy
 ---
-# Finds the operators and the storage classes.
+# Finds the operators, the storage classes, and the worker nodes' zones and taints.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -122,6 +129,9 @@ rules:
     verbs: [list]
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [nodes]
     verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -17,3 +17,15 @@ apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: gp3}
 provisioner: ebs.csi.aws.com
+---
+apiVersion: v1
+kind: Node
+metadata: {name: worker-a, labels: {topology.kubernetes.io/zone: us-east-1a}}
+---
+apiVersion: v1
+kind: Node
+metadata: {name: worker-b, labels: {topology.kubernetes.io/zone: us-east-1b}}
+---
+apiVersion: v1
+kind: Node
+metadata: {name: worker-c, labels: {topology.kubernetes.io/zone: us-east-1c}}

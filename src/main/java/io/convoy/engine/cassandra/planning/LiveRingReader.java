@@ -9,6 +9,7 @@ import io.convoy.engine.cassandra.model.Login;
 import io.convoy.engine.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.preflight.TargetSettings;
+import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.Roles;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.cassandra.ring.TopologySource;
@@ -94,6 +95,22 @@ final class LiveRingReader implements RingReader {
             return Optional.empty();
         } catch (UnreachableException | UnreachableClusterException e) {
             return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public Optional<List<RingReader.Member>> readMembers(Cluster cluster) {
+        try {
+            List<RingReader.Member> members = Ring.of(connections.forCluster(cluster)).peers().stream()
+                    .map(peer -> new RingReader.Member(peer.address(), peer.datacenter(), peer.hostId()))
+                    .toList();
+            // While no old node answers, a new one may, with a ring of its own.
+            return Optional.of(members)
+                    .filter(found -> cluster.replacedDatacenters().stream().anyMatch(old -> found.stream()
+                            .anyMatch(member -> member.datacenter().equals(old.name()))));
+        } catch (UnreachableException | UnreachableClusterException e) {
+            LOG.debugf("Convoy cannot read the ring of cluster %s: %s", cluster.name(), e.getMessage());
+            return Optional.empty();
         }
     }
 }

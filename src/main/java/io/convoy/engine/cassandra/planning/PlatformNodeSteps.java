@@ -110,7 +110,7 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                         new RepairKeyspace("system_auth", datacenters, Optional.of(firstMigration.source())),
                         rates.estimateSmallRepair())
                 .withReason(
-                        "With Reaper over JMX, a node admits only Cassandra's roles to JMX, and the new nodes have none yet. Their operator has given them replicas of system_auth, but does not repair it.")
+                        "With Reaper or an older operator, a node admits only Cassandra's roles to JMX, and the new nodes have none yet. Their operator has given them replicas of system_auth, but does not repair it.")
                 .notUndone("A repair only adds missing data to replicas.");
     }
 

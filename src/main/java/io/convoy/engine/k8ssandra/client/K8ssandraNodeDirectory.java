@@ -49,10 +49,11 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
                 .findFirst();
     }
 
+    /** Whether JMX asks for a role depends on the operator's version and on Reaper. A JMX that asks for none ignores the login. */
     @Override
     public Optional<String> findJmxLogin(Cluster cluster) {
         return readClusters(cluster)
-                .filter(found -> found.cluster().requiresRoleForJmx())
+                .filter(found -> found.cluster().isAuthenticationEnabled())
                 .flatMap(found -> findSuperuser(found).stream())
                 .findFirst();
     }

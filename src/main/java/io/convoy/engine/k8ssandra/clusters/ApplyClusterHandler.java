@@ -5,34 +5,32 @@ import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
-import io.convoy.engine.k8ssandra.model.CassandraDatacenter;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
-import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.model.SecretMask;
 import io.convoy.engine.k8ssandra.planning.ManifestSecrets;
 import io.convoy.engine.k8ssandra.planning.PodSeeds;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
-import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
 import io.convoy.migration.plan.model.KubernetesStep.ApplyCluster;
+import io.convoy.migration.plan.review.RingReader;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /**
  * Applies the new K8ssandraCluster and waits until k8ssandra-operator and cass-operator report every node as ready.
- * Their status messages are shown in the step's progress.
+ * The pods must then be in the old ring, and their racks in separate zones, before a later step gives them data.
  */
 @Singleton
 final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyClusterHandler.AppliedManifest> {
@@ -40,13 +38,34 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
+    /** A ready node has gossiped already. This allows for an old node that hears of it late. */
+    private static final Duration GOSSIP_DELAY = Duration.ofSeconds(30);
+
+    /** Kubernetes' reason is shown at once, but an autoscaler or a volume driver gets this long before a person is asked. */
+    private static final Duration AUTOSCALER_DELAY = Duration.ofMinutes(10);
+
     private final KubernetesClients kubernetesClients;
+    private final RingReader ringReader;
 
-    /** Records, between the step's polls, when the manifest was applied, so that it is not applied again. */
-    record AppliedManifest(Instant at) {}
+    /**
+     * Records, between the step's polls, when the manifest was applied, so that it is not applied again.
+     *
+     * @param obstructedSince since when Kubernetes has given a reason why pods do not start
+     * @param separateSince since when a ready pod has been missing from the old ring
+     */
+    record AppliedManifest(Instant at, Optional<Instant> obstructedSince, Optional<Instant> separateSince) {
 
-    ApplyClusterHandler(KubernetesClients kubernetesClients) {
+        AppliedManifest update(boolean isObstructed, boolean isSeparate, Instant now) {
+            return new AppliedManifest(
+                    at,
+                    isObstructed ? Optional.of(obstructedSince.orElse(now)) : Optional.empty(),
+                    isSeparate ? Optional.of(separateSince.orElse(now)) : Optional.empty());
+        }
+    }
+
+    ApplyClusterHandler(KubernetesClients kubernetesClients, RingReader ringReader) {
         this.kubernetesClients = kubernetesClients;
+        this.ringReader = ringReader;
     }
 
     @Override
@@ -86,10 +105,10 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
                             BLOCKED_POLL_INTERVAL);
                 }
                 side.api().apply(ResourceKind.K8SSANDRA_CLUSTER, resolved);
-                memory.set(new AppliedManifest(context.now()));
+                memory.set(new AppliedManifest(context.now(), Optional.empty(), Optional.empty()));
                 return Outcome.waiting("The K8ssandraCluster " + manifest.name() + " was applied", POLL_INTERVAL);
             }
-            return checkReadiness(existing.get(), side);
+            return checkReadiness(existing.get(), side, context, memory);
         });
     }
 
@@ -111,38 +130,69 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
                                 .toList()));
     }
 
-    private static Outcome checkReadiness(K8ssandraCluster cluster, KubernetesSide side) {
-        List<Progress.Part> parts = new ArrayList<>();
-        List<String> pendingReasons = new ArrayList<>();
-        int startedNodes = 0;
-        int totalNodes = 0;
-        for (K8ssandraDatacenter planned : cluster.datacenters()) {
-            Optional<CassandraDatacenter> datacenter = side.apiOf(planned)
-                    .find(ResourceKind.CASSANDRA_DATACENTER, planned.namespace(), planned.resourceName())
-                    .map(CassandraDatacenter::new);
-            Optional<String> pendingReason = datacenter
-                    .map(CassandraDatacenter::findNotReadyReason)
-                    .orElseGet(() -> Optional.of("k8ssandra-operator has not created it yet"));
-            pendingReason.ifPresent(reason -> pendingReasons.add(planned.resourceName() + ": " + reason));
-            List<CassandraDatacenter.PodNode> nodes = datacenter.isPresent() ? side.listPods(planned) : List.of();
-            nodes.forEach(node -> parts.add(new Progress.Part(node.pod(), node.address(), OptionalDouble.empty())));
-            startedNodes += Math.min(nodes.size(), planned.size());
-            totalNodes += planned.size();
+    private Outcome checkReadiness(
+            K8ssandraCluster cluster, KubernetesSide side, StepContext context, StepMemory<AppliedManifest> memory) {
+        ClusterStartup startup = ClusterStartup.read(cluster, side);
+        Optional<List<RingReader.Member>> members = ringReader.readMembers(context.cluster());
+        Optional<String> separation = members.flatMap(startup::describePodsOutside);
+        AppliedManifest state = memory.get()
+                .orElseThrow()
+                .update(!startup.obstacles().isEmpty(), separation.isPresent(), context.now());
+        memory.set(state);
+        if (separation.isPresent() && hasLasted(state.separateSince(), GOSSIP_DELAY, context)) {
+            return block(
+                    K8ssandraCode.SEPARATE_RING,
+                    separation.get()
+                            + ". The first pod is its own seed, and starts a separate ring if it reaches no old node on the storage port");
         }
-        cluster.rebuildingDatacenter()
-                .ifPresent(datacenter ->
-                        pendingReasons.add(datacenter + ": its operator is still running its own rebuild"));
-        String error = cluster.error()
-                .map(message -> "; k8ssandra-operator says: " + message)
-                .orElse("");
-        if (!pendingReasons.isEmpty()) {
-            // The progress stops at 90 %, because a datacenter becomes ready some time after its last node has started.
-            double fraction = 0.9 * startedNodes / Math.max(1, totalNodes);
-            return new Outcome.Waiting(
-                    Progress.of(String.join("; ", pendingReasons) + error, fraction, parts), POLL_INTERVAL);
+        if (hasLasted(state.obstructedSince(), AUTOSCALER_DELAY, context)) {
+            return block(K8ssandraCode.PODS_NOT_STARTING, startup.progress().detail());
+        }
+        if (!startup.isComplete()) {
+            return new Outcome.Waiting(startup.progress(), POLL_INTERVAL);
+        }
+        if (members.isEmpty()) {
+            return Outcome.waiting(
+                    RunCode.NODES_UNREADABLE,
+                    "The new pods are ready, but no old node answers to confirm that they have joined",
+                    POLL_INTERVAL);
+        }
+        return separation
+                .map(text -> Outcome.waiting(text, POLL_INTERVAL))
+                .or(() -> members.flatMap(startup::findMemberWithoutPod).map(ApplyClusterHandler::askForRemoval))
+                .orElseGet(() -> checkZones(cluster, side, startup));
+    }
+
+    private static Outcome askForRemoval(RingReader.Member member) {
+        return new Outcome.Blocked(
+                CassandraCode.NODE_MISPLACED,
+                "No pod of " + member.datacenter() + " runs its member " + member.address()
+                        + ": if it is left from an earlier attempt and gone for good, run 'nodetool removenode "
+                        + member.hostId() + "'",
+                BLOCKED_POLL_INTERVAL);
+    }
+
+    private static Outcome checkZones(K8ssandraCluster cluster, KubernetesSide side, ClusterStartup startup) {
+        List<PodZones> zones = cluster.datacenters().stream()
+                .map(datacenter -> PodZones.read(side, datacenter))
+                .toList();
+        String placement = zones.stream().map(PodZones::description).collect(Collectors.joining(". "));
+        if (zones.stream().anyMatch(PodZones::hasSharedZone)) {
+            return block(K8ssandraCode.RACKS_SHARE_ZONE, "One zone would hold several replicas of a row. " + placement);
         }
         return Outcome.done(
                 "The operators of " + cluster.name() + " report every datacenter as ready",
-                parts.stream().map(part -> part.name() + " " + part.detail()).collect(Collectors.joining(", ")));
+                startup.progress().parts().stream()
+                        .map(part -> part.name() + " " + part.detail())
+                        .collect(Collectors.joining(", ")),
+                placement);
+    }
+
+    private static boolean hasLasted(Optional<Instant> since, Duration time, StepContext context) {
+        return since.filter(start -> !context.now().isBefore(start.plus(time))).isPresent();
+    }
+
+    private static Outcome block(K8ssandraCode code, String finding) {
+        return Outcome.NeedsOperator.of(code, finding, List.of(code.definition().remedy()), BLOCKED_POLL_INTERVAL);
     }
 }

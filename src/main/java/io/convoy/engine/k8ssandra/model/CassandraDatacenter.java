@@ -23,6 +23,8 @@ public record CassandraDatacenter(Resource resource) {
     /** The label with the Cassandra cluster's name on the resources that cass-operator creates. */
     public static final String CLUSTER_LABEL = "cassandra.datastax.com/cluster";
 
+    public static final String RACK_LABEL = "cassandra.datastax.com/rack";
+
     private static final int MANAGEMENT_PORT = 8080;
 
     /**
@@ -47,7 +49,7 @@ public record CassandraDatacenter(Resource resource) {
                     .map(address -> new PodNode(
                             pod.name(),
                             usesNodePorts ? pod.textAt("status", "hostIP").orElse(address) : address,
-                            pod.findLabel("cassandra.datastax.com/rack").orElse("default"),
+                            pod.findLabel(RACK_LABEL).orElse("default"),
                             new Endpoint(address, port)));
         }
     }

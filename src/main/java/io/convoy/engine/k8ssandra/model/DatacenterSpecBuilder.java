@@ -3,13 +3,11 @@ package io.convoy.engine.k8ssandra.model;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.DatacenterPlacement;
 import io.convoy.inventory.model.KubernetesAccess;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Builds one datacenter of the new K8ssandraCluster, with the options of the datacenter that it replaces and with its
@@ -20,7 +18,6 @@ import java.util.Optional;
  */
 public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter planned) {
 
-    private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
     private static final String SKIP_USERS_ANNOTATION = "cassandra.datastax.com/skip-user-creation";
 
     /** The keys that describe only the old datacenter: its location, its state and its individual nodes. */
@@ -88,32 +85,18 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
                 datacenter.tree(), Map.of("metadata", Map.of("annotations", Map.of(SKIP_USERS_ANNOTATION, "true"))));
     }
 
-    /**
-     * Builds the new datacenter's racks. A rack with the name of an old rack keeps that rack's settings. Any other rack
-     * is pinned to the availability zone that has the rack's name, provided that every old rack was named after its
-     * zone.
-     */
+    /** A rack with the name of an old rack keeps that rack's settings. Any other has only those of the template. */
     private List<Map<String, Object>> buildRacks() {
-        Map<String, Resource> oldRacks = new LinkedHashMap<>();
         Resource source =
                 replaced.datacenterSpec().hasValueAt("racks") ? replaced.datacenterSpec() : replaced.clusterSpec();
-        source.listAt("racks").forEach(rack -> oldRacks.put(rack.textAt("name").orElse("default"), rack));
-        boolean areNamedAfterZones = !oldRacks.isEmpty()
-                && oldRacks.entrySet().stream().allMatch(rack -> rack.getValue()
-                        .textAt("nodeAffinityLabels", ZONE_LABEL)
-                        .equals(Optional.of(rack.getKey())));
-        List<Map<String, Object>> racks = new ArrayList<>();
-        for (String rack : planned.racks()) {
-            Map<String, Object> rackSpec = new LinkedHashMap<>();
-            rackSpec.put("name", rack);
-            if (oldRacks.containsKey(rack)) {
-                rackSpec.putAll(oldRacks.get(rack).tree());
-            } else if (areNamedAfterZones) {
-                rackSpec.put("nodeAffinityLabels", Map.of(ZONE_LABEL, rack));
-            }
-            racks.add(rackSpec);
-        }
-        return racks;
+        return planned.racks().stream()
+                .map(name -> source.listAt("racks").stream()
+                        .map(Rack::new)
+                        .filter(old -> old.name().equals(name))
+                        .findFirst()
+                        .map(old -> old.spec().tree())
+                        .orElse(Map.of("name", name)))
+                .toList();
     }
 
     /**

@@ -98,14 +98,6 @@ public record InstalledOperator(Resource deployment, Optional<String> context, S
                 .orElse(true);
     }
 
-    /**
-     * Returns the GitOps tool, if any, that manages the Deployment and would revert the change with which Convoy pauses
-     * it.
-     */
-    public Optional<GitOpsOwner> gitOpsOwner() {
-        return GitOpsOwner.detect(deployment);
-    }
-
     public Optional<Release> release() {
         return deployment.helmRelease().map(release -> new Release(release.namespace(), release.name(), context));
     }

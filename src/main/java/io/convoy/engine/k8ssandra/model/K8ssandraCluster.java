@@ -4,6 +4,7 @@ import io.convoy.inventory.model.OperatorNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A typed view of a K8ssandraCluster resource, with the defaults that its operator applies. */
 public record K8ssandraCluster(Resource resource) {
@@ -112,17 +113,6 @@ public record K8ssandraCluster(Resource resource) {
     }
 
     /**
-     * Returns whether JMX clients must log in with a Cassandra role. k8ssandra-operator configures that when Reaper
-     * connects over JMX.
-     */
-    public boolean requiresRoleForJmx() {
-        return resource.hasValueAt("spec", "reaper")
-                && !resource.isTrueAt("spec", "reaper", "httpManagement", "enabled")
-                && isAuthenticationEnabled()
-                && !usesExternalSecrets();
-    }
-
-    /**
      * Returns whether this K8ssandraCluster exists in Kubernetes. It does not if it was converted from standalone
      * CassandraDatacenters or from machines.
      */
@@ -130,6 +120,14 @@ public record K8ssandraCluster(Resource resource) {
         return resource.textAt("kind")
                 .map(ResourceKind.K8SSANDRA_CLUSTER.kindName()::equals)
                 .orElse(true);
+    }
+
+    /** Tells the clients' owners their contact points. */
+    public String describeServices() {
+        return datacenters().stream()
+                .map(datacenter ->
+                        datacenter.cassandraName() + " at " + datacenter.serviceName() + ":" + datacenter.nativePort())
+                .collect(Collectors.joining(" and ", "Within its Kubernetes cluster, clients reach ", "."));
     }
 
     public boolean hasMedusa() {

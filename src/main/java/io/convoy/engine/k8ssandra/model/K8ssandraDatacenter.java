@@ -5,7 +5,9 @@ import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.OperatorNames;
 import io.convoy.migration.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.migration.plan.model.KubernetesStep.Place;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -87,6 +89,31 @@ public record K8ssandraDatacenter(
 
     public int size() {
         return datacenterSpec.intAt("size").orElse(0);
+    }
+
+    /** Returns the cluster's racks and the datacenter's own, which k8ssandra-operator merges by name. */
+    public List<Rack> racks() {
+        Map<String, Map<String, Object>> racks = new LinkedHashMap<>();
+        Stream.of(clusterSpec, datacenterSpec)
+                .flatMap(spec -> spec.listAt("racks").stream())
+                .forEach(rack -> racks.merge(new Rack(rack).name(), rack.tree(), MergePatch::apply));
+        return racks.values().stream().map(Resource::new).map(Rack::new).toList();
+    }
+
+    /** Returns the number of pods that cass-operator gives each rack. The first racks get the remainder. */
+    public Map<String, Integer> podsPerRack() {
+        List<Rack> racks = racks().isEmpty() ? List.of(new Rack(Resource.EMPTY)) : racks();
+        Map<String, Integer> pods = new LinkedHashMap<>();
+        for (int index = 0; index < racks.size(); index++) {
+            pods.put(racks.get(index).name(), (size() + racks.size() - 1 - index) / racks.size());
+        }
+        return pods;
+    }
+
+    /** Returns the DNS name of the Service for clients, as cass-operator names it from version 1.23. */
+    public String serviceName() {
+        return OperatorNames.toResourceName(clusterName) + "-" + OperatorNames.toResourceName(resourceName())
+                + "-service." + namespace() + ".svc";
     }
 
     public boolean isStopped() {

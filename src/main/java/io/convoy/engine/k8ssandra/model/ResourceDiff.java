@@ -1,15 +1,16 @@
 package io.convoy.engine.k8ssandra.model;
 
-import io.convoy.common.base.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the differences between two Kubernetes resources for a plan's reviewers. */
 public final class ResourceDiff {
-
-    private static final int MAX_VALUE_LENGTH = 120;
 
     private ResourceDiff() {}
 
@@ -35,11 +36,17 @@ public final class ResourceDiff {
                     changes));
         } else if (before instanceof List<?> oldNode
                 && after instanceof List<?> newNode
-                && oldNode.size() == 1
-                && newNode.size() == 1) {
-            collectDifferences(path, oldNode.get(0), newNode.get(0), changes);
+                && oldNode.stream().anyMatch(Map.class::isInstance)) {
+            int size = Math.max(oldNode.size(), newNode.size());
+            for (int index = 0; index < size; index++) {
+                collectDifferences(
+                        size == 1 ? path : path + "[" + index + "]",
+                        itemOrEmpty(oldNode, index),
+                        itemOrEmpty(newNode, index),
+                        changes);
+            }
         } else {
-            changes.add(path + ": " + abbreviate(before) + " → " + abbreviate(after));
+            changes.add(path + ": " + format(before) + " → " + format(after));
         }
     }
 
@@ -48,11 +55,27 @@ public final class ResourceDiff {
         return value == null ? "" : value;
     }
 
-    private static String abbreviate(Object value) {
-        String text = String.valueOf(value);
-        if (text.isEmpty()) {
-            return "(nothing)";
-        }
-        return Texts.truncate(text, MAX_VALUE_LENGTH);
+    private static Object itemOrEmpty(List<?> list, int index) {
+        return index < list.size() && list.get(index) != null ? list.get(index) : "";
+    }
+
+    private static String format(Object value) {
+        return value.equals("") ? "(nothing)" : value.toString();
+    }
+
+    /** Returns one line for each value that both resources have under a matching path, in any item of its lists. */
+    public static List<String> listUnchanged(Resource before, Resource after, Pattern paths) {
+        Set<String> oldValues = describeFields(before, paths).collect(Collectors.toSet());
+        return describeFields(after, paths)
+                .filter(oldValues::contains)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static Stream<String> describeFields(Resource resource, Pattern paths) {
+        return ResourceField.listAll(resource).stream()
+                .filter(field -> paths.matcher(field.path()).find())
+                .map(field -> field.path() + ": " + field.text());
     }
 }

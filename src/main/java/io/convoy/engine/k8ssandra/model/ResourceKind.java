@@ -26,6 +26,10 @@ public enum ResourceKind {
     CONFIG_MAP("", "v1", "ConfigMap", "configmaps"),
     SERVICE_ACCOUNT("", "v1", "ServiceAccount", "serviceaccounts"),
     VOLUME_CLAIM("", "v1", "PersistentVolumeClaim", "persistentvolumeclaims"),
+    EVENT("", "v1", "Event", "events"),
+    RESOURCE_QUOTA("", "v1", "ResourceQuota", "resourcequotas"),
+    NAMESPACE("", "v1", "Namespace", "namespaces"),
+    NODE("", "v1", "Node", "nodes"),
     STORAGE_CLASS("storage.k8s.io", "v1", "StorageClass", "storageclasses");
 
     private final String group;
@@ -72,6 +76,6 @@ public enum ResourceKind {
     }
 
     public boolean isNamespaced() {
-        return this != STORAGE_CLASS;
+        return this != STORAGE_CLASS && this != NODE && this != NAMESPACE;
     }
 }

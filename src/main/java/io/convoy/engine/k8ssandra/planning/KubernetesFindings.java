@@ -2,7 +2,6 @@ package io.convoy.engine.k8ssandra.planning;
 
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter;
-import io.convoy.engine.k8ssandra.model.GitOpsOwner;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.PlainDatacenterConverter;
@@ -108,15 +107,10 @@ final class KubernetesFindings {
                         "datacenter " + name,
                         "The plan leaves it where it is, so the old K8ssandraCluster could not be deleted afterwards.",
                         "Name a datacenter in the target that replaces it, and plan again."));
-        GitOpsOwner.detect(cluster.resource())
-                .ifPresent(
-                        gitOpsTool -> addWarning(
-                                "cluster " + cluster.name(),
-                                gitOpsTool
-                                        + " creates the old K8ssandraCluster anew after this run has deleted it, and takes back"
-                                        + " other changes of it.",
-                                "Remove it from that repository, without pruning, before the run passes its point of no"
-                                        + " return. Add the new one as it is after the run: this plan's manifest names the old nodes."));
+        addWarning(
+                "GitOps",
+                "If Argo CD or Flux manages the old side, it would resume the paused operators, and create the old cluster again after its deletion.",
+                "Suspend its sync until the run has ended, and remove the old cluster from the repository without pruning. Add the new one as it is after the run: this plan's manifest names the old nodes.");
         cluster.error()
                 .ifPresent(error -> addBlocker(
                         "cluster " + cluster.name(),
@@ -291,6 +285,7 @@ final class KubernetesFindings {
             checkDatacenterKeys();
             findings.addAll(RingCompatibilityChecks.findIncompatibilities(
                     migration, migration.sourceCluster().orElseThrow(), new K8ssandraCluster(manifest)));
+            findings.addAll(PlacementChecks.findProblems(migration, new K8ssandraCluster(manifest)));
             checkPruning(manifest);
             if (!migration.isFromMachines()
                     && migration.targetAccess().hasSameNamespaceAndContext(migration.sourceAccess())) {
@@ -314,7 +309,7 @@ final class KubernetesFindings {
                 "network",
                 "Convoy cannot see whether the new pods reach the old "
                         + (migration.isFromMachines() ? "nodes" : "ones") + " on the storage port (7000, or 7001 with"
-                        + " encryption), and the other way round.",
+                        + " encryption), and the other way round. Behind a closed port, the first pod starts a ring of its own.",
                 "Try it from a pod of the new side before you approve: nc -vz "
                         + migration.chooseSeeds().stream().findFirst().orElse("ADDRESS") + " 7000");
     }

@@ -6,6 +6,7 @@ import io.convoy.engine.k8ssandra.model.ClusterManifestBuilder;
 import io.convoy.engine.k8ssandra.model.DatacenterSpecBuilder;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
+import io.convoy.engine.k8ssandra.model.MergePatch;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceDiff;
 import io.convoy.engine.k8ssandra.model.SecretMask;
@@ -184,8 +185,17 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
     List<String> manifestChanges() {
         return manifest()
                 .map(manifest -> ResourceDiff.listDifferences(
-                        SecretMask.mask(sourceCluster().orElseThrow().resource().childAt("spec")),
-                        SecretMask.mask(manifest.childAt("spec"))))
+                        SecretMask.mask(alignSourceSpec()), SecretMask.mask(manifest.childAt("spec"))))
                 .orElse(List.of());
+    }
+
+    /** Returns the old specification with each datacenter at the position of its replacement. */
+    private Resource alignSourceSpec() {
+        K8ssandraCluster source = sourceCluster().orElseThrow();
+        List<Map<String, Object>> datacenters = pairReplacements(source).stream()
+                .map(pair -> pair.replaced().datacenterSpec().tree())
+                .toList();
+        return new Resource(MergePatch.apply(
+                source.resource().childAt("spec").tree(), Map.of("cassandra", Map.of("datacenters", datacenters))));
     }
 }

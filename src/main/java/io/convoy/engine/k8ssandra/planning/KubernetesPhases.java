@@ -78,7 +78,11 @@ final class KubernetesPhases {
         KubernetesPhases phases = new KubernetesPhases(migration);
         return new PlatformPhases(
                 KubernetesMigration.STRATEGY,
-                phases.summarize(),
+                phases.summarize()
+                        + migration
+                                .manifest()
+                                .map(manifest -> " " + new K8ssandraCluster(manifest).describeServices())
+                                .orElse(""),
                 KubernetesFindings.of(migration),
                 phases.facts(),
                 migration.knownDatacenters(),
@@ -87,7 +91,7 @@ final class KubernetesPhases {
                 migration
                         .manifest()
                         .map(K8ssandraCluster::new)
-                        .filter(K8ssandraCluster::requiresRoleForJmx)
+                        .filter(K8ssandraCluster::isAuthenticationEnabled)
                         .isPresent(),
                 List.of(phases.detachStep()),
                 phases.cassOperatorPauses(),

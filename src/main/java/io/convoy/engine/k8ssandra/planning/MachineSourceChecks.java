@@ -113,15 +113,7 @@ final class MachineSourceChecks {
                     "The pods of " + name + " do not inherit the machines' heap size and JVM options.",
                     "Set config.jvmOptions.heapSize and resources in " + TEMPLATE + ".");
         }
-        List<Resource> racks = datacenter.datacenterSpec().listAt("racks");
-        if (racks.size() > 1
-                && racks.stream().anyMatch(rack -> Stream.of("nodeAffinityLabels", "affinity", "zone")
-                        .noneMatch(rack::hasValueAt))) {
-            addWarning(
-                    "racks",
-                    "The racks of " + name + " are not tied to zones, so all replicas of a row may run in one.",
-                    "List the datacenter's racks with nodeAffinityLabels in " + TEMPLATE + ".");
-        }
+
         checkKeyStores(datacenter, "server", "internode_encryption", "none");
         checkKeyStores(datacenter, "client", "enabled", "false");
     }

@@ -1,6 +1,5 @@
 package io.convoy.engine.k8ssandra.planning;
 
-import io.convoy.engine.k8ssandra.model.GitOpsOwner;
 import io.convoy.engine.k8ssandra.model.InstalledOperator;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.DatacenterSnapshot;
@@ -114,18 +113,7 @@ final class OperatorChecks {
     }
 
     private void checkEffectsOfPause() {
-        String gitOpsTools = source.allOperators().stream()
-                .flatMap(operator -> operator.gitOpsOwner().stream())
-                .map(GitOpsOwner::toString)
-                .distinct()
-                .collect(Collectors.joining(" and "));
-        if (!gitOpsTools.isEmpty()) {
-            add(
-                    Severity.WARNING,
-                    gitOpsTools
-                            + " may scale the old operators up again while they are paused, or restore their settings. They would undo changes of this run until Convoy pauses them anew.",
-                    "Switch its automatic sync off until the run has ended.");
-        }
+
         if (!source.otherClusters().isEmpty()) {
             add(
                     Severity.WARNING,
@@ -133,7 +121,7 @@ final class OperatorChecks {
                             + source.otherClusters().stream()
                                     .map(other -> other.resource().namespace() + "/" + other.name())
                                     .collect(Collectors.joining(", "))
-                            + ". While k8ssandra-operator is paused, changes of these K8ssandraClusters are refused. While cass-operator is paused for the decommissions, their restarted pods do not start Cassandra.",
+                            + ". While k8ssandra-operator is paused, changes of these K8ssandraClusters are refused. While cass-operator is paused for the decommissions, their restarted pods do not start Cassandra. It runs again whenever the run is held or waits for a person.",
                     "Move clusters that share operators in one wave, so that the time is short.");
         }
         source.listOperatorsToPause().stream()

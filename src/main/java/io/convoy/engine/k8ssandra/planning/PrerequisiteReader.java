@@ -84,6 +84,9 @@ final class PrerequisiteReader {
         checkSharedReaper(planned);
         if (targetSide.cluster().isEmpty()) {
             dryRun(planned.resource());
+            targetSide
+                    .datacenters()
+                    .forEach(datacenter -> findings.addAll(SchedulingChecks.findProblems(target, datacenter)));
         }
         return new Prerequisites(List.copyOf(copies.values()), List.copyOf(findings));
     }

@@ -26,6 +26,21 @@ public enum K8ssandraCode implements ConditionCode {
             "Remove the old K8ssandraCluster",
             "Remove it from the source of Argo CD, Flux or Helm without pruning, then follow the step's message."),
 
+    PODS_NOT_STARTING(
+            Effect.NEED_PERSON,
+            Concern.SCHEDULE,
+            "Unblock the new pods",
+            "Correct the policy, quota, nodes, image or volumes that Kubernetes names. It tries again within 17 minutes. To change the template, roll back and plan again."),
+    RACKS_SHARE_ZONE(
+            Effect.NEED_PERSON,
+            Concern.SCHEDULE,
+            "Review the zones of the new pods",
+            "Roll back, tie each rack to a zone in the template, and plan again. To accept the placement, override the step."),
+    SEPARATE_RING(
+            Effect.NEED_PERSON,
+            Concern.DATA,
+            "Remove the separate ring",
+            "Roll back first, which deletes the new pods and their volumes. Only then open the storage port in both directions, and start again."),
     SUPERUSER_DIFFERS(
             Effect.NEED_PERSON,
             Concern.SCHEDULE,

@@ -80,7 +80,7 @@ final class KubernetesStepDescriptions {
                     new ClientImpact(
                             "Nothing: the nodes keep running. Until the operators resume, changes of their resources are refused or have no effect."),
                     new ResidualRisk(
-                            "A node that fails while its cass-operator is paused, during the decommissions, is not restarted until that pause ends.")),
+                            "A node that fails while its cass-operator is paused, during the decommissions, is not restarted until that pause ends. A hold, a closed window or a wait for a person suspends it.")),
             new StepDescription<>(
                     ResumeOperators.class,
                     s -> "The operators " + describeOperators(s.operators())

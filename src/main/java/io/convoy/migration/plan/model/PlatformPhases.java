@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param prepareSteps the steps after the preflight check and before any change to the cluster
  * @param startSteps the steps that start the new nodes; undoing them deletes the nodes, which may remain listed in the
  *     ring
- * @param needsRolesForJmx whether the new nodes admit no JMX login until they have the data of {@code system_auth}
+ * @param needsRolesForJmx whether the new nodes may admit no JMX login until they have the data of {@code system_auth}
  * @param detachSteps the steps after the point of no return and before any keyspace drops the old datacenter
  * @param beforeDecommissionSteps the steps directly before the first node of an old datacenter leaves, by its name
  * @param retireSteps the steps that delete the old nodes and their data after they have left the ring

@@ -104,6 +104,14 @@ public final class HostedNode {
         return new HostedNode(cluster, cluster.membership.replace(server, address));
     }
 
+    /** Starts a node that was removed while it was down. It finds its saved peers, and keeps its host id and tokens. */
+    public HostedNode rejoin(String address) {
+        Server returned = ring.join(new Server(server.hostId, address, server.datacenter, server.rack, server.tokens));
+        returned.settings.putAll(server.settings);
+        returned.wasSnapshotted = server.wasSnapshotted;
+        return new HostedNode(cluster, returned);
+    }
+
     public void remove() {
         cluster.membership.remove(server);
     }

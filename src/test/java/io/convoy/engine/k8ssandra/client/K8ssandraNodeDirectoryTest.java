@@ -54,12 +54,12 @@ class K8ssandraNodeDirectoryTest {
     }
 
     @Test
-    void theSuperuserIsOfferedToJmxOnlyWhereReaperMakesItAskForARole() {
-        assertThat(directory.findJmxLogin(carts)).isEmpty();
-
-        changeCarts("{reaper: {httpManagement: {enabled: false}}}");
-
+    void theSuperuserIsOfferedToJmxWithoutReaperBecauseOlderOperatorsAskForIt() {
         assertThat(directory.findJmxLogin(carts)).contains("admin:secret");
+
+        changeCarts("{auth: false}");
+
+        assertThat(directory.findJmxLogin(carts)).isEmpty();
     }
 
     @Test

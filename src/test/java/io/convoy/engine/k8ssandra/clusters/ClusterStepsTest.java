@@ -9,6 +9,7 @@ import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.operators.InMemoryPauseLedger;
 import io.convoy.engine.k8ssandra.operators.OperatorPauseManager;
+import io.convoy.engine.k8ssandra.planning.FakeRingReader;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.migration.execution.notes.BegunDeletion;
 import io.convoy.migration.execution.run.Outcome;
@@ -62,7 +63,7 @@ class ClusterStepsTest {
                 "dc-old",
                 Map.of("status", Map.of("nodeStatuses", Map.of("orders-dc-old-r1-sts-0", Map.of("ip", "127.1.1.9")))));
 
-        new ApplyClusterHandler(sides)
+        new ApplyClusterHandler(sides, FakeRingReader.UNREACHABLE)
                 .advance(new ApplyCluster(MANIFEST, List.of()), context, new StepMemory<>(Optional.empty()));
 
         assertThat(sides.target
@@ -74,7 +75,7 @@ class ClusterStepsTest {
 
     @Test
     void theNewClusterIsAppliedOnceAndPolledUntilItsOperatorsReportReady() {
-        ApplyClusterHandler handler = new ApplyClusterHandler(sides);
+        ApplyClusterHandler handler = new ApplyClusterHandler(sides, FakeRingReader.withMembersIn(3, "dc-new"));
         StepMemory<ApplyClusterHandler.AppliedManifest> memory = new StepMemory<>(Optional.empty());
         ApplyCluster step = new ApplyCluster(MANIFEST, List.of());
 

@@ -9,6 +9,7 @@ import io.convoy.engine.k8ssandra.client.InMemoryKubernetesClients;
 import io.convoy.engine.k8ssandra.model.MergePatch;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
+import io.convoy.engine.k8ssandra.planning.FakeRingReader;
 import io.convoy.engine.k8ssandra.planning.TestK8ssandraPlans;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.Outcome;
@@ -116,7 +117,7 @@ class MaskedSecretsTest {
     }
 
     private Outcome apply(ApplyCluster step) {
-        return new ApplyClusterHandler(sides)
+        return new ApplyClusterHandler(sides, FakeRingReader.UNREACHABLE)
                 .advance(step, InMemoryKubernetesClients.stepContext(cluster), new StepMemory<>(Optional.empty()));
     }
 

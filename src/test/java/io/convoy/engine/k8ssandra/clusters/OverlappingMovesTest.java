@@ -11,6 +11,7 @@ import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.operators.InMemoryPauseLedger;
 import io.convoy.engine.k8ssandra.operators.OperatorPauseManager;
+import io.convoy.engine.k8ssandra.planning.FakeRingReader;
 import io.convoy.engine.k8ssandra.planning.TestK8ssandraPlans;
 import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.ItemContext;
@@ -50,7 +51,8 @@ class OverlappingMovesTest {
 
     @Test
     void theApplyStepFollowsEachDatacenterInItsOwnDataPlane() {
-        ApplyClusterHandler handler = new ApplyClusterHandler(topology);
+        ApplyClusterHandler handler =
+                new ApplyClusterHandler(topology, FakeRingReader.withMembersIn(3, "orders_east2", "orders_west2"));
         StepMemory<ApplyClusterHandler.AppliedManifest> memory = new StepMemory<>(Optional.empty());
         ApplyCluster step = step(orders, ApplyCluster.class);
         handler.advance(step, orders, memory);
@@ -70,7 +72,7 @@ class OverlappingMovesTest {
                 .putYaml(
                         "{kind: K8ssandraCluster, metadata: {name: carts, namespace: shop}, spec: {cassandra: {datacenters: [{metadata: {name: orders-west2}, k8sContext: west}]}}}");
 
-        assertThat(new ApplyClusterHandler(topology)
+        assertThat(new ApplyClusterHandler(topology, FakeRingReader.UNREACHABLE)
                         .advance(step, orders, new StepMemory<>(Optional.empty()))
                         .toString())
                 .contains("carts also has a datacenter with the resource name orders-west2");

@@ -205,28 +205,15 @@ class KubernetesFindingsTest {
     }
 
     @Test
-    void fluxAndArgoCdAreNamedWhenTheyManageTheResources() {
-        sides.source.changeResource(
-                ResourceKind.DEPLOYMENT,
-                "k8ssandra-operator",
-                "k8ssandra-operator",
-                Map.of("metadata", Map.of("labels", Map.of("kustomize.toolkit.fluxcd.io/name", "infra"))));
-        sides.source.changeResource(
-                ResourceKind.K8SSANDRA_CLUSTER,
-                "orders",
-                "orders",
-                Map.of(
-                        "metadata",
-                        Map.of(
-                                "annotations",
-                                Map.of(
-                                        "argocd.argoproj.io/tracking-id",
-                                        "databases:k8ssandra.io/K8ssandraCluster:orders/orders"))));
+    void everyPlanWarnsOfGitOps() {
+        assertThat(findings()).anyMatch(finding -> finding.message().contains("Argo CD or Flux"));
+    }
 
-        assertThat(findings())
-                .extracting(Finding::message)
-                .anyMatch(text -> text.startsWith("Flux (infra) may scale the old operators up again"))
-                .anyMatch(text -> text.startsWith("Argo CD (databases) creates the old K8ssandraCluster anew"));
+    @Test
+    void theRolesAreSentWithoutReaperToo() {
+        old(singletonMap("reaper", null));
+
+        assertThat(KubernetesPhases.of(move(Resource.EMPTY)).needsRolesForJmx()).isTrue();
     }
 
     private static Map<String, Object> datacenter(Map<String, Object> changes) {

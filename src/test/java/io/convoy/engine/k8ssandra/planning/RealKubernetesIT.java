@@ -29,6 +29,8 @@ import io.convoy.inventory.importer.binding.InventoryReader;
 import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.lab.kubernetes.KubernetesLab;
+import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubelet;
 import io.convoy.migration.execution.run.Outcome;
@@ -42,6 +44,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +60,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests Convoy's reads and writes with two real API servers and K8ssandra's own definitions. The servers hold the
@@ -68,12 +73,20 @@ import org.junit.jupiter.api.io.TempDir;
 class RealKubernetesIT {
 
     private static final Map<String, LabResourceKind> KINDS = Map.of(
-            "K8ssandraCluster", LabResourceKind.K8SSANDRA_CLUSTER,
-            "CassandraDatacenter", LabResourceKind.CASSANDRA_DATACENTER,
-            "Pod", LabResourceKind.POD,
-            "Secret", LabResourceKind.SECRET,
-            "Deployment", LabResourceKind.DEPLOYMENT,
-            "StorageClass", LabResourceKind.STORAGE_CLASS);
+            "K8ssandraCluster",
+            LabResourceKind.K8SSANDRA_CLUSTER,
+            "CassandraDatacenter",
+            LabResourceKind.CASSANDRA_DATACENTER,
+            "Pod",
+            LabResourceKind.POD,
+            "Node",
+            LabResourceKind.NODE,
+            "Secret",
+            LabResourceKind.SECRET,
+            "Deployment",
+            LabResourceKind.DEPLOYMENT,
+            "StorageClass",
+            LabResourceKind.STORAGE_CLASS);
     private static final Operator OPERATOR = new Operator("k8ssandra-operator", "k8ssandra-operator");
 
     private static KubernetesLab lab;
@@ -335,7 +348,7 @@ class RealKubernetesIT {
 
     @Test
     void aPodPortIsForwardedThroughTheApiServerAndReleased() throws IOException {
-        String pod = "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: orders}, spec: {nodeName: lab,"
+        String pod = "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: orders}, spec: {nodeName: worker-a,"
                 + " containers: [{name: a, image: a}]}, status: {podIP: 127.0.0.1}}";
         apply(lab.newCluster().api(), new YAMLMapper().readValue(pod, ObjectNode.class));
         KubernetesApi api =
@@ -358,6 +371,65 @@ class RealKubernetesIT {
                 await().atMost(Duration.ofMinutes(1)).until(() -> kubelet.openConnections() == 0);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"tokenFile: token", "exec: {apiVersion: client.authentication.k8s.io/v1, command: ./login}"})
+    void aTokenFromAFileOrACommandIsRenewedAndAFailureIsNamed(String login) throws IOException {
+        lab.oldCluster()
+                .api()
+                .createIfAbsent(
+                        LabResourceKind.SERVICE_ACCOUNT.namespacePath("orders"),
+                        KubernetesObject.parse("metadata: {name: mover}"));
+        Path token = Files.writeString(lab.kubeconfig().resolveSibling("token"), "expired");
+        Path script = Files.writeString(token.resolveSibling("login"), """
+        #!/bin/sh -e
+        echo 'WARNING: a newer version exists' >&2
+        token=$(cat "$(dirname "$0")/token")
+        printf '{"status": {"token": "%s"}}' "$token"
+        """);
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        String before = Files.readString(lab.kubeconfig());
+        try {
+            Files.writeString(lab.kubeconfig(), before.replaceFirst("token: \"[^\"]*\"", login));
+            KubernetesApi api =
+                    KubernetesSides.of(orders, kubernetesClients).source().api();
+            Files.delete(token);
+            assertThatExceptionOfType(KubernetesException.class)
+                    .isThrownBy(api::version)
+                    .withMessageContaining("/token");
+
+            Files.writeString(token, lab.oldCluster().issueToken("orders", "mover", Duration.ofHours(1)));
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(api::version, version -> version.startsWith("v1."));
+        } finally {
+            Files.writeString(lab.kubeconfig(), before);
+        }
+    }
+
+    @Test
+    void aRestrictedNamespaceAndASmallQuotaBlockThePlan() {
+        LabKubernetesClient api = lab.newCluster().api();
+        api.create(
+                LabResourceKind.NAMESPACE.collectionPath(),
+                KubernetesObject.parse(
+                        "metadata: {name: strict, labels: {pod-security.kubernetes.io/enforce: restricted}}"));
+        api.create(
+                "api/v1/namespaces/strict/resourcequotas",
+                KubernetesObject.parse("{metadata: {name: small}, spec: {hard: {requests.storage: 1Ti, pods: 3}}}"));
+        Resource template = new Resource(Map.of(
+                "spec",
+                Map.of(
+                        "cassandra",
+                        Map.of("datacenters", Map.of("dc_new", Map.of("metadata", Map.of("namespace", "strict")))))));
+
+        assertThat(KubernetesFindings.describeBlockers(
+                        KubernetesFindings.of(new KubernetesStateReader(kubernetesClients, FakeRingReader.UNREACHABLE)
+                                .readMigration(orders, template))))
+                .contains("level 'restricted'", "limits requests.storage to 1Ti")
+                .doesNotContain("limits pods");
     }
 
     private static Outcome askWithTokenFor(Duration life, String kubeconfig) throws IOException {

@@ -36,6 +36,7 @@ class RolesTest {
 
         assertThat(view.source().missingPermissions()).isEmpty();
         assertThat(view.target().missingPermissions()).isEmpty();
+        assertThat(view.prerequisites().findings()).isEmpty();
         assertThat(view.source().allOperators()).hasSize(2);
         assertThat(view.target().allOperators()).hasSize(2);
         assertThat(view.source().datacenters()).hasSize(1);

@@ -68,9 +68,19 @@ record CassOperator(KubernetesCluster cluster, Site site) {
     }
 
     private boolean tryToStart(StatefulPod pod, String address) {
+        if (!site.storagePort.isOver() && site.listPods().allMatch(other -> other.node.isEmpty())) {
+            boolean isStarting = !pod.hasOwnRing;
+            pod.hasOwnRing = true;
+            return isStarting;
+        }
         if (pod.node.isEmpty()) {
             pod.node = site.ring.join(address, pod.datacenter, pod.rack, site.listSeeds());
+            pod.hasOwnRing &= pod.node.isEmpty();
             return pod.node.isPresent();
+        }
+        if (pod.canRejoin()) {
+            pod.node = pod.node.map(node -> node.rejoin(address));
+            return true;
         }
         return pod.restartCassandra();
     }
@@ -78,7 +88,8 @@ record CassOperator(KubernetesCluster cluster, Site site) {
     /** The condition {@code Ready} stays true when a pod is lost later. */
     private void reportStatus(Resource datacenter) {
         boolean isReady = cluster.listPods(datacenter.name()).stream()
-                .allMatch(pod -> pod.isReady() && pod.config.equals(datacenter.valueAt("spec", "config")));
+                .allMatch(pod ->
+                        (pod.isReady() || pod.hasOwnRing) && pod.config.equals(datacenter.valueAt("spec", "config")));
         cluster.api.set(
                 CASSANDRA_DATACENTER,
                 datacenter.name(),

@@ -95,7 +95,6 @@ final class ClusterOwners {
 
     private void removeLostNodes() {
         oldSite.planes.stream()
-                .filter(plane -> plane.cassOperator.isPaused())
                 .flatMap(plane -> plane.pods.stream())
                 .flatMap(pod -> pod.node.stream())
                 .filter(node -> node.isLost() && node.isMember())

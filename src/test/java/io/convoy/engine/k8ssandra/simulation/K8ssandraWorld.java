@@ -4,6 +4,7 @@ import static io.convoy.engine.k8ssandra.model.ResourceKind.VOLUME_CLAIM;
 
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.CassandraStep;
@@ -12,6 +13,7 @@ import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.simulation.Beans;
 import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.search.Chosen;
 import io.convoy.simulation.search.ConvoyFaults;
 import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.Harm;
@@ -81,7 +83,10 @@ final class K8ssandraWorld implements World {
                         .distinct()
                         .map(kubernetes::watch)
                         .toList(),
-                Stream.concat(kubernetes.list().stream().map(kubernetes::watch), Stream.of(rollback))
+                Stream.concat(
+                                Stream.concat(kubernetes.list().stream(), kubernetes.listAtStart().stream())
+                                        .map(kubernetes::watch),
+                                Stream.of(rollback))
                         .toList(),
                 owners.listFaults(convoy),
                 List.of(rollback, ConvoyFaults.named("kill-in-call", convoy)));
@@ -117,7 +122,9 @@ final class K8ssandraWorld implements World {
         return List.of(
                 onRing,
                 onRing,
-                onKubernetes.values().stream().map(kubernetes::watch).toList(),
+                Stream.concat(onKubernetes.values().stream(), kubernetes.listAtStart().stream())
+                        .map(kubernetes::watch)
+                        .toList(),
                 List.of(ConvoyFaults.named("rollback", convoy), ConvoyFaults.named("kill-in-call", convoy)));
     }
 
@@ -136,6 +143,10 @@ final class K8ssandraWorld implements World {
     /** What owners do to the resources matters most around the steps that change them. */
     @Override
     public int weigh(Step step, Fault fault) {
+        if (Set.of(KubernetesFaults.REFUSE_PODS, KubernetesFaults.CLOSE_STORAGE_PORT)
+                .contains(fault.name())) {
+            return step instanceof KubernetesStep.ApplyCluster || step instanceof CassandraStep.LeaveDatacenter ? 1 : 0;
+        }
         if (!ClusterOwners.FAULTS.contains(fault.name())) {
             return weigh(step);
         }
@@ -154,12 +165,16 @@ final class K8ssandraWorld implements World {
 
     @Override
     public boolean followRemedy(String message, SimulatedConvoy convoy) {
+        if (message.contains(K8ssandraCode.SEPARATE_RING.definition().remedy())) {
+            ConvoyFaults.named("rollback", convoy).action().accept(new Chosen(Map.of()));
+            return true;
+        }
         return owners.followRemedy(message) || cassandra.followRemedy(message, convoy);
     }
 
     @Override
     public void checkInvariants(boolean isConvoyUp) {
-        invariants.check(server.orElseThrow().state());
+        invariants.check(server.orElseThrow());
         cassandra.checkInvariants(isConvoyUp);
     }
 

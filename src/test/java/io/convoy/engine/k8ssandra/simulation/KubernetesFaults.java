@@ -15,6 +15,8 @@ import java.util.Optional;
 
 /** What can happen to the pods, volumes, operators and API servers of both sides. */
 record KubernetesFaults(Site oldSite, Site newSite, SimulatedConvoy convoy) {
+    static final String REFUSE_PODS = "refuse-pods";
+    static final String CLOSE_STORAGE_PORT = "close-storage-port";
     static final Choice SIDE = Choice.of("side", "old", "new");
 
     private static final Choice NODE = Choice.of("node", 1, 2, 3, 4, 5, 6);
@@ -49,6 +51,19 @@ record KubernetesFaults(Site oldSite, Site newSite, SimulatedConvoy convoy) {
                         chosen -> selectPlane(chosen).api.outage.extendBy(chosen.duration(DURATION)),
                         SIDE,
                         PLANE,
+                        DURATION));
+    }
+
+    /** Lists what can be wrong with a new site when its first pods start. */
+    List<Fault> listAtStart() {
+        return List.of(
+                Fault.of(
+                        REFUSE_PODS,
+                        chosen -> newSite.planes.forEach(plane -> plane.admission.extendBy(chosen.duration(DURATION))),
+                        DURATION),
+                Fault.of(
+                        CLOSE_STORAGE_PORT,
+                        chosen -> newSite.storagePort.extendBy(chosen.duration(DURATION)),
                         DURATION));
     }
 

@@ -16,12 +16,26 @@ import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
+import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.notes.RestoredRecord;
+import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.execution.store.NoteStore;
+import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.Replication;
+import io.convoy.simulation.ConvoyLink;
+import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Invariant;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +43,9 @@ import java.util.stream.Stream;
 final class KubernetesInvariants {
     /** The volume claim of another cluster, whose datacenter has the same name. */
     static final String NEIGHBOURS_CLAIM = "server-data-neighbour";
+
+    /** The simulated server checks its leases every five minutes. */
+    private static final Duration TIME_TO_RESUME = Duration.ofMinutes(11);
 
     /** Whether {@code keepOldData} applies, and no person has released the data. */
     boolean mustKeepOldData;
@@ -40,6 +57,10 @@ final class KubernetesInvariants {
     /** The secrets that the owners of machines have created before the move. */
     private final List<Resource> ownersSecrets;
 
+    /** The planes whose cass-operator may run, because the run was held up at the end of its last pause. */
+    private final Set<KubernetesCluster> releasedPlanes = new HashSet<>();
+
+    private final Map<KubernetesCluster, Instant> neglectedSince = new HashMap<>();
     private int checkedChanges;
 
     KubernetesInvariants(Site oldSite, Site newSite, boolean keepsOldData) {
@@ -56,9 +77,19 @@ final class KubernetesInvariants {
         }
     }
 
-    void check(RunState state) {
+    void check(SimulatedConvoy convoy) {
+        RunState state = convoy.state();
         if (!state.isFinal()) {
+            oldSite.planes.forEach(plane -> checkSharedOperator(plane, convoy));
             checkDepartedNodes();
+            protect(
+                    newSite.listPods().noneMatch(pod -> pod.hasOwnRing)
+                            || convoy.position()
+                                    .completedSteps(KubernetesStep.ApplyCluster.class)
+                                    .findAny()
+                                    .isEmpty(),
+                    "separate-ring",
+                    "the run continues although new pods have a ring of their own");
         }
         if (checkedChanges != oldSite.changes + newSite.changes) {
             checkedChanges = oldSite.changes + newSite.changes;
@@ -142,12 +173,47 @@ final class KubernetesInvariants {
         return Objects.requireNonNull(oldSite.ring.listKeyspaces().get("data1")).replicasIn(pod.datacenter) == 0;
     }
 
+    /** A restored run may have no record of its pause, and then asks the owners to end it. */
+    private void checkSharedOperator(KubernetesCluster plane, SimulatedConvoy convoy) {
+        if (!plane.cassOperator.isPaused()) {
+            neglectedSince.remove(plane);
+            return;
+        }
+        RunService runs = convoy.get(RunService.class);
+        Run run = runs.find(convoy.id()).orElseThrow();
+        boolean isRestored =
+                RestoredRecord.awaitsComparison(convoy.get(NoteStore.class).open(run.id()));
+        boolean isResting = !run.state().isDriven()
+                || !run.conditions().listFrom(RunConditions.Source.ADMISSION).isEmpty()
+                || runs.findRequest(run).isPresent();
+        if (isResting || isRestored || !run.conditions().list().isEmpty()) {
+            releasedPlanes.add(plane);
+        } else if (!plane.cassOperator.hasPods()) {
+            releasedPlanes.remove(plane);
+        }
+        if (isResting
+                && !isRestored
+                && convoy.isUp()
+                && convoy.get(ConvoyLink.class).isOpen()
+                && plane.api.outage.isOver()) {
+            Instant since = neglectedSince.computeIfAbsent(plane, key -> VirtualTime.now());
+            protect(
+                    VirtualTime.since(since).compareTo(TIME_TO_RESUME) < 0,
+                    "shared-operator-off",
+                    "cass-operator stays paused while the run rests: "
+                            + run.state().reason());
+        } else {
+            neglectedSince.remove(plane);
+        }
+    }
+
     private void checkDepartedNodes() {
         for (KubernetesCluster plane : oldSite.planes) {
             for (StatefulPod pod : plane.pods) {
                 if (pod.node.filter(node -> node.isUp() && !node.isMember()).isPresent()
                         && plane.cassOperator.isRunning()
-                        && !plane.cassOperator.wasResumedByOwner) {
+                        && !plane.cassOperator.wasResumedByOwner
+                        && !releasedPlanes.contains(plane)) {
                     protect(
                             plane.api
                                     .find(CASSANDRA_DATACENTER, pod.datacenter)

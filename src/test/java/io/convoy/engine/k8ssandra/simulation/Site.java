@@ -32,6 +32,9 @@ final class Site {
     /** The control plane, followed by the data planes. */
     final List<KubernetesCluster> planes = new ArrayList<>();
 
+    /** How long the first pods reach no seed. A later cut is the ring's fault {@code partition}. */
+    final Outage storagePort = new Outage();
+
     /** Increases whenever a resource or a pod may have changed. */
     int changes;
 

@@ -4,6 +4,7 @@ import static io.convoy.engine.k8ssandra.model.ResourceKind.POD;
 import static io.convoy.engine.k8ssandra.model.ResourceKind.VOLUME_CLAIM;
 
 import io.convoy.engine.cassandra.simulation.HostedNode;
+import io.convoy.engine.k8ssandra.model.MergePatch;
 import io.convoy.engine.k8ssandra.model.Resource;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,6 +37,12 @@ final class StatefulPod {
     /** The configuration with which the pod was started. */
     Optional<Object> config = Optional.empty();
 
+    /** Whether the node has started as its own seed without reaching the ring. */
+    boolean hasOwnRing;
+
+    /** A node that is removed while it is down does not know that. */
+    private boolean wasStoppedAsMember;
+
     private final ApiServer api;
 
     StatefulPod(ApiServer api, String datacenter, String rack, int ordinal) {
@@ -62,7 +69,7 @@ final class StatefulPod {
                         "metadata",
                         metadata,
                         "spec",
-                        Manifests.buildPodSpec(claim),
+                        MergePatch.apply(Manifests.buildPodSpec(claim), Map.of("nodeName", "worker-" + rack)),
                         "status",
                         Map.of("podIP", podAddress)));
     }
@@ -76,6 +83,8 @@ final class StatefulPod {
 
     /** A restarted container runs only the Management API, until cass-operator tells it to start Cassandra. */
     void stopCassandra() {
+        node.filter(found -> !found.isStopped()).ifPresent(found -> wasStoppedAsMember = found.isMember());
+        hasOwnRing = false;
         node.ifPresent(HostedNode::stop);
         jobs.clear();
     }
@@ -86,6 +95,13 @@ final class StatefulPod {
                 node.filter(found -> address.isPresent() && found.isMember() && found.canStart());
         stopped.ifPresent(found -> found.start(address.orElseThrow()));
         return stopped.isPresent();
+    }
+
+    /** Unlike a decommissioned node, a removed one starts, and is then a member again. */
+    boolean canRejoin() {
+        return wasStoppedAsMember
+                && node.filter(found -> found.canStart() && !found.isLost() && !found.isMember())
+                        .isPresent();
     }
 
     boolean hasClaim() {
