@@ -29,8 +29,9 @@ final class ClientListInvariant {
     }
 
     void check(String message) {
-        int restartsNow =
-                clients.all.stream().mapToInt(client -> client.restarts).sum();
+        int restartsNow = clients.all.stream()
+                .mapToInt(client -> client.restarts * 2 - (isRestartHidden(client) ? 1 : 0))
+                .sum();
         if (restartsNow != restarts || VirtualTime.since(sampledAt).compareTo(SAMPLE_INTERVAL) >= 0) {
             samples = restartsNow == restarts ? samples + 1 : 0;
             restarts = restartsNow;
@@ -51,6 +52,8 @@ final class ClientListInvariant {
             }
             if (client.restarts == 0) {
                 accused.remove(nameOf(client));
+            } else if (isRestartHidden(client)) {
+                clients.listFormerProducerIds(client).forEach(id -> accused.remove("producer-id=" + id));
             }
         }
         if (!accused.isEmpty()) {
@@ -73,6 +76,11 @@ final class ClientListInvariant {
 
     boolean isListedAsNotRestarted(RandomClient client, String message) {
         return listNames("Not restarted", message).contains(nameOf(client));
+    }
+
+    /** Until a restarted producer writes, the brokers show only that its former id is silent. */
+    private static boolean isRestartHidden(RandomClient client) {
+        return client.isProducer && !client.isBusy() && client.restarts > 0 && client.sent.isEmpty();
     }
 
     private String nameOf(RandomClient client) {

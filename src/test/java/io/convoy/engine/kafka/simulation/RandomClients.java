@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -199,6 +200,10 @@ final class RandomClients implements ClientState {
     void excuseTruncation(VirtualPartition partition) {
         all.forEach(group -> group.committed.computeIfPresent(
                 partition, (unused, read) -> read.findCommonPrefix(partition.logs.acknowledged)));
+    }
+
+    LongStream listFormerProducerIds(RandomClient client) {
+        return LongStream.rangeClosed(1, client.restarts).map(back -> getProducerId(client) - 1_000 * back);
     }
 
     long getProducerId(RandomClient client) {
