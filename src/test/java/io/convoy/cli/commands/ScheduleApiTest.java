@@ -93,7 +93,10 @@ class ScheduleApiTest {
                         .map(date -> "DTSTART:" + date.replaceAll("[-:]", ""))
                         .toList());
         assertThat(get("/ui/clusters?q=" + clusters.get(1)).asString()).contains(dates.get(0));
-        assertThat(get("/ui/program").asString()).contains(end);
+        assertThat(get("/ui/program").asString())
+                .contains(end, "Where the days go", "sooner without the limit on clusters at once");
+        assertThat(convoy("schedule", "forecast"))
+                .contains("other steps: 100 %, 12 h", "6 h sooner without the limit on clusters at once");
         assertThat(get("/ui/waves/dated").asString()).contains(dates.get(0), end);
         String shownEnd = TimestampFormatter.formatToMinute(Instant.parse(end));
         assertThat(List.of(
@@ -309,9 +312,10 @@ class ScheduleApiTest {
         putProgram(firstDay);
     }
 
+    /** People answer at once, so that no date depends on the day of the week. */
     private void putProgram(LocalDate firstDay) {
-        ProgramCalls.putProgram(
-                        "waves: [{name: dated, clusters: " + clusters + ", notBefore: " + firstDay + "T00:00:00Z}]")
+        ProgramCalls.putProgram("pace: {answers: 0s, preparation: 2h, completion: 4h}\n"
+                        + "waves: [{name: dated, clusters: " + clusters + ", notBefore: " + firstDay + "T00:00:00Z}]")
                 .then()
                 .statusCode(200);
     }

@@ -78,7 +78,7 @@ class MyClustersTest {
     }
 
     private void putProgram(String waveFields) {
-        ProgramCalls.putProgram("waves: [{name: with-" + rival + waveFields + ", clusters: "
+        ProgramCalls.putProgram("pace: {answers: 0s}\nwaves: [{name: with-" + rival + waveFields + ", clusters: "
                         + List.of(orders, clicks, rival) + "}]")
                 .then()
                 .statusCode(200);

@@ -132,7 +132,7 @@ class HealthHoldTest {
                                 .get(place),
                         List.of(holdSince(NOON)),
                         step,
-                        step.interruptible() ? WorkInFlight.NONE : WorkInFlight.STOPPED_CLIENTS,
+                        step.interruptible() || !step.started() ? WorkInFlight.NONE : WorkInFlight.STOPPED_CLIENTS,
                         NOON)
                 .isPresent();
     }

@@ -9,6 +9,7 @@ import io.convoy.program.rules.model.ImportedCalendar;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.windows.Span;
 import io.convoy.program.rules.windows.Window;
+import io.convoy.program.rules.windows.WindowWork;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -404,6 +405,11 @@ class CalendarFileTest {
 
         assertThat(file.importAsFreezes(file.importAsFreezes(other)).freezes()).hasSize(2);
         assertThat(file.importAsWindow(file.importAsWindow(other)).windows()).hasSize(1);
+        Program forCopies = ProgramSerializer.parse(
+                "windows: [{name: shop, work: copy, spans: [2026-11-01T20:00/2026-11-01T21:00]}]");
+        assertThat(file.importAsWindow(forCopies).windows())
+                .extracting(Window::work)
+                .containsExactly(Optional.of(WindowWork.COPY));
     }
 
     @Test
