@@ -13,7 +13,6 @@ import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.applications.WebhookProgress;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
-import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.plan.model.ClientGate.Action;
 import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
@@ -43,11 +42,10 @@ final class ApplicationMover {
     /** An application that has not been asked to stop loses nothing while a reader catches up. */
     static final Duration EXPECTED_DELAY_WHILE_RUNNING = Duration.ofMinutes(15);
 
-    private static final String RESTART_KEY = "start-back-again";
-
     private final CutoverPoll poll;
     private final ApplicationUse application;
     private final ApplicationCutover dialogue;
+    private final SourceRestart restart;
     private final Instant now;
     private final List<StepObjection> objections = new ArrayList<>();
     private List<StepObjection> rateFalls = List.of();
@@ -57,6 +55,7 @@ final class ApplicationMover {
         this.poll = poll;
         this.application = application;
         this.dialogue = ApplicationCutover.of(poll.context(), application.name());
+        this.restart = new SourceRestart(poll, application, dialogue);
         this.now = poll.context().now();
     }
 
@@ -69,32 +68,12 @@ final class ApplicationMover {
         }
     }
 
-    /** Gives up a stop that cannot end soon. At a closed gate this reads nothing, because the destination may be down. */
     void restartIfBlocked() {
-        boolean isBlocked = move().stage() == Stage.STOPPED
-                && !move().isReturning()
-                && !poll.hasReleasedMember(application)
-                && (findReasonToWithhold().isPresent()
-                        || !checks().checkBeforeAsking().isEmpty());
-        if (BlockedStop.observe(application.name(), isBlocked, poll)) {
-            poll.store(move().enter(Stage.STOPPING, now));
-            askToRestart();
-        } else if (isRestarting() && askToRestart().isPresent()) {
-            poll.store(ApplicationMove.pending(application.name(), move().returns(), now));
-            dialogue.waitFor("Runs in " + poll.step().source() + " again");
-        }
-    }
-
-    private boolean isRestarting() {
-        return move().stage() == Stage.STOPPING && dialogue.isLatestQuestion(RESTART_KEY) && !move().isReturning();
-    }
-
-    private Optional<String> askToRestart() {
-        return dialogue.ask(RESTART_KEY, Action.START, OwnerInstructions.toRestart(checks()));
+        restart.advance();
     }
 
     void advance() {
-        if (isRestarting()) {
+        if (restart.isUnderWay()) {
             return;
         }
 
@@ -142,7 +121,7 @@ final class ApplicationMover {
     /** Returns whether the application may be down, or half way between the clusters. */
     boolean isInTransit() {
         if (move().stage() == Stage.STOPPING && !move().isReturning()) {
-            return isAnswered() || isRestarting() || isWebhookAtWork() || !checks().isStillReadingSource();
+            return isAnswered() || restart.isUnderWay() || isWebhookAtWork() || !checks().isStillReadingSource();
         }
         return !move().isInSource() && !move().hasMoved();
     }
@@ -164,11 +143,16 @@ final class ApplicationMover {
                 || (move().stage() == Stage.PROVEN ? move().since().equals(now) : isAnswered());
     }
 
+    /** Notes since when the polls have objected to the move of an application that still runs. */
+    void recordObjections() {
+        boolean isRunning = !move().isReturning() && !move().hasReached(Stage.STOPPED) && !isAnswered();
+        FirstObjection.record(application.name(), isRunning && !objections.isEmpty(), poll.context());
+    }
+
     /** Finds what has held the application up for longer than expected. */
     Optional<ApplicationTrouble> findTrouble() {
         ApplicationStatus status = dialogue.status();
-        boolean isRunning = !move().isReturning() && !move().hasReached(Stage.STOPPED) && !isAnswered();
-        Instant due = FirstObjection.observe(application.name(), isRunning && !objections.isEmpty(), poll.context())
+        Instant due = FirstObjection.find(application.name(), poll.context())
                 .map(first -> first.plus(EXPECTED_DELAY_WHILE_RUNNING))
                 .orElse(status.since().plus(AwaitLastRecordsHandler.EXPECTED_DELAY));
         if (!objections.isEmpty() && (!now.isBefore(due) || !rateFalls.isEmpty())) {
@@ -245,12 +229,6 @@ final class ApplicationMover {
         }
     }
 
-    private Optional<String> findReasonToWithhold() {
-        return poll.findGateClosure()
-                .map(Interruption::describeForOwners)
-                .or(() -> poll.describeIncompleteCopies(application));
-    }
-
     private void release() {
         if (poll.findReasonToWait(application).isPresent()
                 && !(application.isWriter() && poll.hasReleasedMember(application))
@@ -260,7 +238,7 @@ final class ApplicationMover {
         }
         Optional<String> obstacle = poll.findRunningUnitMembers(application)
                 .map(names -> "Waits for the stop of " + names)
-                .or(() -> findReasonToWithhold()
+                .or(() -> poll.findReasonToWithhold(application)
                         .or(() -> poll.findOutdatedPredecessor(application))
                         .filter(reason -> !move().isReturning()));
         if (obstacle.isPresent()) {

@@ -227,6 +227,11 @@ final class CutoverPoll {
                 : context.windDown().findReasonForOwners().or(() -> describeIncompleteCopies(application));
     }
 
+    /** Describes why a stopped application must not start in the destination now. */
+    Optional<String> findReasonToWithhold(ApplicationUse application) {
+        return findGateClosure().map(Interruption::describeForOwners).or(() -> describeIncompleteCopies(application));
+    }
+
     IncompleteCopies incompleteCopies() {
         return incompleteCopies;
     }

@@ -10,8 +10,7 @@ record FirstObjection(Instant at) {
 
     private static final NoteKey<FirstObjection> KEY = new NoteKey<>("kafka/first-objection", FirstObjection.class);
 
-    /** Adds this poll's result, and returns that time if there is one. */
-    static Optional<Instant> observe(String application, boolean isObjected, StepContext context) {
+    static void record(String application, boolean isObjected, StepContext context) {
         NoteKey<FirstObjection> key = KEY.child(context.step().value(), application);
         Optional<FirstObjection> known = context.notes().find(key);
         if (isObjected && known.isEmpty()) {
@@ -19,6 +18,11 @@ record FirstObjection(Instant at) {
         } else if (!isObjected && known.isPresent()) {
             context.notes().remove(key);
         }
-        return context.notes().find(key).map(FirstObjection::at);
+    }
+
+    static Optional<Instant> find(String application, StepContext context) {
+        return context.notes()
+                .find(KEY.child(context.step().value(), application))
+                .map(FirstObjection::at);
     }
 }

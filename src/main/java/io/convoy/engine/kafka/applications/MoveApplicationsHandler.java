@@ -169,6 +169,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         Duration interval = movers.stream().anyMatch(ApplicationMover::needsFastPolls)
                 ? FastPolls.chooseDelay(context.now(), clock.instant(), listWriterStops(poll))
                 : POLL_INTERVAL;
+        movers.forEach(ApplicationMover::recordObjections);
         return summary.describeWait(incomplete, step.scope() == Scope.READERS && !mayEndEarly, interval);
     }
 
