@@ -290,7 +290,7 @@ final class ApplicationMover {
     }
 
     void repeatProof(SharedTopics sharedTopics) {
-        rateFalls = sharedTopics.findFalls(application, poll.context());
+        rateFalls = sharedTopics.findFalls(application, poll);
         if (move().stage() != Stage.PROVEN) {
             return;
         }

@@ -42,7 +42,7 @@ record CutoverSummary(CutoverPoll poll, List<ApplicationMover> movers) {
         List<ApplicationStatus> statuses = listStatuses();
         List<String> exceptions = poll.step().scope() == TwoClusterStep.MoveApplications.Scope.BACK
                 ? List.of()
-                : Stream.concat(
+                : Stream.of(
                                 name(
                                         "Moved without proof: ",
                                         statuses.stream()
@@ -53,7 +53,9 @@ record CutoverSummary(CutoverPoll poll, List<ApplicationMover> movers) {
                                         poll.graph().applications().stream()
                                                 .map(poll::moveOf)
                                                 .filter(ApplicationMove::hasGoneBack)
-                                                .map(ApplicationMove::name)))
+                                                .map(ApplicationMove::name)),
+                                SharedTopics.load(poll.context().notes()).describeFalls(poll))
+                        .flatMap(lines -> lines)
                         .toList();
         new GateBriefing(exceptions).saveTo(poll.context().notes(), "point-of-no-return", "applications");
         return new Outcome.Done(

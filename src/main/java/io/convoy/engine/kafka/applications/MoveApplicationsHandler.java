@@ -14,6 +14,7 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GateWaits;
@@ -210,10 +211,17 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 .filter(end -> poll.isMirrored() && context.now().isBefore(end))
                 .map(end -> "the way back stays open until " + DurationText.formatInstant(end))
                 .or(() -> writers.stream()
-                        .filter(writer -> sharedTopics.hasLowRate(writer, context))
+                        .filter(writer -> sharedTopics.hasLowRate(writer, poll))
                         .findFirst()
                         .map(writer -> "waits for the usual rate in the topics of " + writer.name()))
-                .map(reason ->
-                        Outcome.countingDown("All applications are done; " + reason, POLL_INTERVAL, context.now()));
+                .map(reason -> new Outcome.Waiting(
+                        Progress.unmeasured("All applications are done; " + reason)
+                                .withAdvancedAt(context.now()),
+                        POLL_INTERVAL,
+                        false,
+                        sharedTopics
+                                .describeFalls(poll)
+                                .map(KafkaCode.TOPIC_RATE_FALLEN::toCondition)
+                                .toList()));
     }
 }

@@ -69,7 +69,12 @@ record SharedTopicRate(
     }
 
     boolean hasLasted() {
-        return !at.isBefore(since.plus(Pace.MIN_TIMEOUT));
+        return hasBeenJudgedFor(Duration.ZERO);
+    }
+
+    /** The judgement begins when a writer has had the time to start. */
+    boolean hasBeenJudgedFor(Duration time) {
+        return !at.isBefore(since.plus(Pace.MIN_TIMEOUT).plus(time));
     }
 
     private boolean isLow(GrowthRate rate) {

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.applications;
 
 import io.convoy.engine.kafka.twoclusters.ClientQuietTime;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep;
@@ -21,6 +22,10 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
 
     private static final NoteKey<SharedTopics> KEY = new NoteKey<>("kafka/shared-topics", SharedTopics.class);
 
+    static SharedTopics load(RunNotes notes) {
+        return notes.find(KEY).orElse(new SharedTopics(Map.of()));
+    }
+
     /** Adds this poll's reading of each topic. */
     static SharedTopics observe(CutoverPoll poll) {
         StepContext context = poll.context();
@@ -29,8 +34,7 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
         if (topics.isEmpty() || poll.step().scope() != TwoClusterStep.MoveApplications.Scope.ALL) {
             return new SharedTopics(rates);
         }
-        Map<String, SharedTopicRate> known =
-                context.notes().find(KEY).map(SharedTopics::rates).orElse(Map.of());
+        Map<String, SharedTopicRate> known = load(context.notes()).rates();
         Map<String, GrowthRate> inSource = SourceRates.load(context.notes());
         Map<String, Long> ends = sumEnds(poll);
         Set<String> started = ApplicationProgress.listIn(context.notes()).stream()
@@ -86,14 +90,28 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
                                 || poll.moveOf(writer).isReturning());
     }
 
-    /** Objects to each lasting fall since the writer's move. */
-    List<StepObjection> findFalls(ApplicationUse writer, StepContext context) {
-        return findLowRates(writer, SharedTopicRate::hasLasted, context);
+    /** Objects to each lasting fall since the writer's move that holds the step. */
+    List<StepObjection> findFalls(ApplicationUse writer, CutoverPoll poll) {
+        return findLowRates(writer, rate -> rate.hasLasted() && holdsStep(rate, writer, poll), poll.context());
     }
 
     /** Returns whether a fall may yet turn out to last. */
-    boolean hasLowRate(ApplicationUse writer, StepContext context) {
-        return !findLowRates(writer, rate -> true, context).isEmpty();
+    boolean hasLowRate(ApplicationUse writer, CutoverPoll poll) {
+        return !findLowRates(writer, rate -> holdsStep(rate, writer, poll), poll.context())
+                .isEmpty();
+    }
+
+    /** Describes the lasting falls that are not waived, whether or not they still hold the step. */
+    Stream<String> describeFalls(CutoverPoll poll) {
+        return poll.graph().applications().stream()
+                .flatMap(writer -> findLowRates(writer, SharedTopicRate::hasLasted, poll.context()).stream()
+                        .map(fall -> writer.name() + ": " + fall.detail()));
+    }
+
+    /** A fall may be legitimate, and a move by webhook may have no operator to waive it. */
+    private static boolean holdsStep(SharedTopicRate rate, ApplicationUse writer, CutoverPoll poll) {
+        return !poll.hasWebhook(writer)
+                || !rate.hasBeenJudgedFor(ClientQuietTime.of(poll.context().cluster()));
     }
 
     private List<StepObjection> findLowRates(

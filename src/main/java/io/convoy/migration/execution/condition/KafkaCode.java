@@ -20,6 +20,12 @@ public enum KafkaCode implements ConditionCode {
             "Repair the moved applications",
             "Have the owners check the applications' logs, logins and routes to the destination. Waive only an application that is idle on purpose."),
 
+    TOPIC_RATE_FALLEN(
+            Effect.WARN,
+            Concern.CLIENTS,
+            "Check the moved producers",
+            "One of the topic's producers may fail in the destination. Check their logs before the source is retired."),
+
     TOPIC_WRITTEN_EARLY(
             Effect.WARN,
             Concern.DATA,

@@ -4,8 +4,10 @@ import static io.convoy.engine.kafka.applications.FakeClusterPair.NEW;
 import static io.convoy.engine.kafka.applications.FakeClusterPair.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.engine.kafka.twoclusters.ClientQuietTime;
 import io.convoy.migration.execution.applications.ApplicationStatus.State;
 import io.convoy.migration.execution.applications.SplitGate;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.InterruptionCause;
@@ -33,6 +35,28 @@ class UnattendedCutoverTest {
     private final Map<String, List<String>> sides =
             new HashMap<>(Map.of("shop", List.of(OLD), "till", List.of(OLD), "job", List.of(OLD)));
     private final List<String> purposes = new ArrayList<>();
+    private int recordsInDestination = 10;
+    private int firstAnsweredPoll;
+
+    @Test
+    void aLastingFallOfTheRateIsReportedButEndsWithoutAPerson() {
+        CutoverRig rig = new CutoverRig(Optional.of(""), "orders");
+        firstAnsweredPoll = 100;
+        recordsInDestination = 2;
+
+        List<Outcome> outcomes = move(rig, 1, poll -> {});
+
+        assertThat(outcomes)
+                .filteredOn(outcome -> outcome.toString().contains("--application till --go-back"))
+                .hasSizeGreaterThanOrEqualTo(
+                        (int) ClientQuietTime.of(rig.cluster).dividedBy(rig.pollInterval));
+        assertThat(outcomes.get(outcomes.size() - 2).conditions())
+                .extracting(Condition::code)
+                .containsOnly("TOPIC_RATE_FALLEN");
+        assertThat(((Outcome.Done) outcomes.get(outcomes.size() - 1)).evidence())
+                .contains("Moved without proof: job, shop, till")
+                .anyMatch(line -> line.matches("till: .*the rate of orders has fallen.*"));
+    }
 
     @Test
     void sharedTopicsAndAGroupWithoutMembersAskNoPerson() {
@@ -87,14 +111,18 @@ class UnattendedCutoverTest {
         for (int poll = 0; outcomes.stream().noneMatch(Outcome.Done.class::isInstance); poll++) {
             assertThat(poll).as("%s", purposes).isLessThan(MAX_POLLS);
             faults.accept(poll);
-            Stream.of("shop", "till").flatMap(this::listSides).forEach(side -> rig.clusters.write(side, "orders", 10));
+            Stream.of("shop", "till")
+                    .flatMap(this::listSides)
+                    .forEach(side -> rig.clusters.write(side, "orders", side.equals(NEW) ? recordsInDestination : 10));
             rig.clusters.copyAll();
             if (poll % pollsPerCommit == 0) {
                 listSides("job").forEach(side -> rig.clusters.readStandalone(side, "job", "orders"));
             }
             StepContext context = rig.nextContext();
             outcomes.add(gate.poll(position, context, () -> rig.advance(context)));
-            gate.agreeToCalls(this::follow);
+            if (poll >= firstAnsweredPoll) {
+                gate.agreeToCalls(this::follow);
+            }
         }
         sides.forEach(
                 (name, used) -> assertThat(used).contains(rig.scope == Scope.ALL || name.equals("job") ? NEW : OLD));
