@@ -47,11 +47,11 @@ public final class ProgressWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        ClientRoute.find(position)
+        return ClientRoute.find(position)
                 .filter(route -> position.startedSteps(GeneralStep.RetireNodes.class)
                         .findAny()
                         .isEmpty())
-                .ifPresent(route -> {
+                .flatMap(route -> {
                     CommonCutover.record(position, context);
                     if (context.notes()
                             .find(KEY)
@@ -59,8 +59,10 @@ public final class ProgressWatcher implements RunWatcher {
                             .isEmpty()) {
                         read(route, position, context);
                     }
+                    return CommonCutover.isPlanned(position)
+                            ? CommonRates.warnOfFalls(context, INTERVAL)
+                            : Optional.empty();
                 });
-        return Optional.empty();
     }
 
     /** Reads the clusters, and returns the outcome that holds a step back until the moved clients are seen to work. */
@@ -105,7 +107,10 @@ public final class ProgressWatcher implements RunWatcher {
         observeSource(clusters.readConsumption(route.source()), context);
         ProgressReader reader = new ProgressReader(route, clusters, context);
         Optional<CommonCutover> common = CommonCutover.find(context.notes());
-        common.ifPresent(cutover -> cutover.track(position, reader, context));
+        common.ifPresent(cutover -> {
+            cutover.track(position, reader, context);
+            CommonRates.observe(route, clusters, position, context);
+        });
         return ApplicationProgress.listIn(context.notes()).stream()
                 .map(reader::observe)
                 .flatMap(progress -> common.isPresent() ? progress.split() : Stream.of(progress))

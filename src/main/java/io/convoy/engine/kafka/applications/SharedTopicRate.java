@@ -83,7 +83,7 @@ record SharedTopicRate(
     }
 
     String describeFall(String topic) {
-        return "Since it has moved, the rate of " + topic + " has fallen from "
+        return "the rate of " + topic + " has fallen from "
                 + Math.round(60 * Math.min(inSource.perSecond(), usual.perSecond())) + " to "
                 + Math.round(60 * current.perSecond()) + " records a minute";
     }

@@ -6,10 +6,8 @@ import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,6 +24,10 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
         return notes.find(KEY).orElse(new SharedTopics(Map.of()));
     }
 
+    void storeIn(RunNotes notes) {
+        notes.put(KEY, this);
+    }
+
     /** Adds this poll's reading of each topic. */
     static SharedTopics observe(CutoverPoll poll) {
         StepContext context = poll.context();
@@ -36,7 +38,11 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
         }
         Map<String, SharedTopicRate> known = load(context.notes()).rates();
         Map<String, GrowthRate> inSource = SourceRates.load(context.notes());
-        Map<String, Long> ends = sumEnds(poll);
+        Map<String, Long> ends = new ClientRoute(
+                        poll.step().source(),
+                        poll.step().destination(),
+                        poll.step().prefix())
+                .sumEnds(poll.clusters());
         Set<String> started = ApplicationProgress.listIn(context.notes()).stream()
                 .filter(ApplicationProgress::isStarted)
                 .map(ApplicationProgress::name)
@@ -62,21 +68,8 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
             }
         });
         SharedTopics observed = new SharedTopics(rates);
-        context.notes().put(KEY, observed);
+        observed.storeIn(context.notes());
         return observed;
-    }
-
-    /** Without a prefix, the destination's topic also has the records of the writers that are still in the source. */
-    private static Map<String, Long> sumEnds(CutoverPoll poll) {
-        Map<String, Long> ends = new HashMap<>(
-                poll.clusters().readConsumption(poll.step().destination()).endOffsetSums());
-        if (!poll.step().prefix().equals(Optional.of(""))) {
-            poll.clusters()
-                    .readConsumption(poll.step().source())
-                    .endOffsetSums()
-                    .forEach((topic, end) -> ends.merge(topic, end, Long::sum));
-        }
-        return ends;
     }
 
     /** Returns whether MirrorMaker may be down, or Convoy has asked a writer, or a writer of its input, to stop. */
@@ -122,7 +115,7 @@ record SharedTopics(Map<String, SharedTopicRate> rates) {
                         .map(topic -> StepObjection.waivable(
                                 ApplicationProgress.OBJECTION_TYPE,
                                 writer.name(),
-                                topic.getValue().describeFall(topic.getKey())))
+                                "Since it has moved, " + topic.getValue().describeFall(topic.getKey())))
                         .toList(),
                 context);
     }

@@ -102,6 +102,21 @@ class CommonCutoverTest {
         assertThat(check("arriving-" + NEW)).isEmpty();
     }
 
+    @Test
+    void aTopicThatLosesAWriterIsAWarningUntilItsRateRecovers() {
+        spend("switch-producers", () -> {});
+        spend("arriving-" + NEW, () -> {
+            clusters.write(NEW, "clicks", 5);
+            clusters.write(NEW, "orders", 1);
+        });
+
+        assertThat(StepObjections.listIn(watch("arriving-" + NEW).orElseThrow()))
+                .extracting(StepObjection::name)
+                .containsExactly("progress:orders");
+        spend("arriving-" + NEW, () -> clusters.write(NEW, "orders", 5));
+        assertThat(watch("arriving-" + NEW)).isEmpty();
+    }
+
     private void writeAndCopy() {
         for (String topic : List.of("orders", "clicks")) {
             List.of(OLD, NEW).forEach(side -> clusters.write(side, topic, 5));
@@ -112,9 +127,13 @@ class CommonCutoverTest {
     private void spend(String step, Runnable clients) {
         for (int poll = 0; poll < 60; poll++) {
             clients.run();
-            PlanPosition at = at(step);
-            watcher.watch(at.position(), at.context());
+            watch(step);
         }
+    }
+
+    private Optional<Outcome> watch(String step) {
+        PlanPosition at = at(step);
+        return watcher.watch(at.position(), at.context());
     }
 
     private Optional<Outcome> check(String step) {
