@@ -29,7 +29,7 @@ record BlockedStop(Optional<Instant> since, int restarts) {
         Instant now = poll.context().now();
         BlockedStop known = notes.find(KEY.child(application)).orElse(new BlockedStop(Optional.empty(), 0));
         Optional<Instant> since = isBlocked ? Optional.of(known.since.orElse(now)) : Optional.empty();
-        Duration limit = (poll.isMirrored() ? WAIT_FOR_MIRROR : WAIT_FOR_READERS).multipliedBy(1L << known.restarts);
+        Duration limit = computeLimit(poll.isMirrored(), known.restarts);
         boolean isOver = since.filter(start -> !now.isBefore(start.plus(limit))).isPresent();
         BlockedStop updated =
                 isOver ? new BlockedStop(Optional.empty(), known.restarts + 1) : new BlockedStop(since, known.restarts);
@@ -37,5 +37,9 @@ record BlockedStop(Optional<Instant> since, int restarts) {
             notes.put(KEY.child(application), updated);
         }
         return isOver;
+    }
+
+    static Duration computeLimit(boolean isMirrored, int restarts) {
+        return (isMirrored ? WAIT_FOR_MIRROR : WAIT_FOR_READERS).multipliedBy(1L << restarts);
     }
 }

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.planning;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepDraft;
 import io.convoy.migration.plan.model.TopicSelection;
@@ -83,15 +84,14 @@ record OrderedSwitchSteps(TwoClusterMigration migration, Optional<String> prefix
         String source = migration.source();
         String target = migration.destination();
         return List.of(
-                withUndo(
+                withRestart(
                         draftGate(
                                         "stop-producers",
                                         "Stop the producers of " + topics.describe() + " in " + source,
                                         ask("stop", "stopped", topics, source))
                                 .withReason(
                                         "A record that is written to " + target + " must not overtake an older one."),
-                        ask("start", "started", topics, source),
-                        "They write to " + source + " again."),
+                        ask("start", "started", topics, source)),
                 withUndo(
                         draftWait("producers", "last-ordered-records", topics)
                                 .withReason("An older value that arrives late would replace a newer one."),
@@ -105,6 +105,16 @@ record OrderedSwitchSteps(TwoClusterMigration migration, Optional<String> prefix
                                 .withReason("Their new records now follow all of their old ones."),
                         ask("stop", "stopped", topics, target),
                         "They stop before they go back."));
+    }
+
+    /** A webhook that was written for MirrorMaker might take this request for the start in the destination. */
+    private StepDraft withRestart(StepDraft stop, Step restart) {
+        return prefix.isPresent() && restart instanceof GeneralStep.Gate
+                ? stop.undoneBy(
+                        restart,
+                        "Only if their last records are delayed: they write to " + migration.source()
+                                + " again, and stop later.")
+                : withUndo(stop, restart, "They write to " + migration.source() + " again.");
     }
 
     private StepDraft withUndo(StepDraft draft, Step undo, String effect) {
