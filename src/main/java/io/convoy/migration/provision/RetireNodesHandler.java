@@ -87,7 +87,7 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
                 return obstacle.get();
             }
             ProvisionState stateAfter = keepsData
-                    ? stopForGood(provisioner, order.withMarkOf(context.run()))
+                    ? stopForGood(provisioner, order.withMarkOf(context.run()), node)
                     : provisioner.retire(order, proof);
             boolean isConfirmed = context.confirmation().isPresent()
                     && stateBefore instanceof ProvisionState.Stopped
@@ -99,6 +99,10 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
             }
             if (keepsData && stateAfter instanceof ProvisionState.Stopped stopped) {
                 KeptNode.save(context, node, stopped);
+                if (!isConfirmed && !hasMark(stopped, order.withMarkOf(context.run()))) {
+                    remarks.add("The provisioner has not marked " + node.name()
+                            + ". Disable its start at boot, and later delete it yourself");
+                }
             }
             tally.add(node, stateAfter);
         }
@@ -124,12 +128,20 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
         return guard.checkNodes(step, context, step.nodes()).orElse(finalOutcome);
     }
 
-    /** Stops the node. Only a provisioner that reports the order's mark is known to have disabled the start at boot. */
-    private static ProvisionState stopForGood(Provisioner provisioner, NodeOrder order) {
+    private static boolean hasMark(ProvisionState.Stopped stopped, NodeOrder order) {
+        return stopped.mark().equals(order.mark());
+    }
+
+    /**
+     * Stops the node. Only a provisioner that reports the order's mark is known to have disabled the start at boot. A numbered node is an
+     * emptied broker of a shared cluster, which has no records to serve or to expire, so the run does not wait for that.
+     */
+    private static ProvisionState stopForGood(Provisioner provisioner, NodeOrder order, PlannedNode node) {
         ProvisionState state = provisioner.stop(order);
         boolean needsOperator = state instanceof ProvisionState.ActionRequired
                 || (state instanceof ProvisionState.Stopped stopped
-                        && !stopped.mark().equals(order.mark()));
+                        && !hasMark(stopped, order)
+                        && node.number().isEmpty());
         return needsOperator
                 ? new ProvisionState.ActionRequired(
                         "Stop " + order.software() + " on " + order.node()

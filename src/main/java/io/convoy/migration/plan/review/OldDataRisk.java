@@ -16,12 +16,14 @@ final class OldDataRisk implements PlanCheck {
     @Override
     public List<Finding> checkPlan(Cluster cluster, ChangePlan plan) {
         if (plan.strategy().equals(TargetKeys.SHARED)) {
-            return List.of(
-                    new Finding(
-                            Finding.Severity.NOTE,
-                            SUBJECT,
-                            "A shared cluster keeps no old copy: a broker deletes each replica that has moved.",
-                            "If you need a copy of the old data, take a backup before the move. With target.keepOldData, the emptied brokers can be started again for a forgotten client."));
+            return List.of(new Finding(
+                    Finding.Severity.NOTE,
+                    SUBJECT,
+                    "A shared cluster keeps no old copy: a broker deletes each replica that has moved.",
+                    "If you need a copy of the old data, take a backup before the move. With target.keepOldData, the emptied brokers can be started again for a forgotten client."
+                            + (TargetKeys.KEEP_OLD_DATA.isSetIn(cluster)
+                                    ? " If the provisioner does not support the mark, disable their start at boot yourself."
+                                    : "")));
         }
         if (TargetKeys.KEEP_OLD_DATA.isSetIn(cluster)
                 || plan.steps().stream().anyMatch(step -> step.apply().traits().has(StepTrait.Flag.KEEPS_SOURCE))) {

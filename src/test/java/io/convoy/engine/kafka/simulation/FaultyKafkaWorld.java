@@ -71,6 +71,7 @@ final class FaultyKafkaWorld implements World {
         ConvoyLink link = beans.get(ConvoyLink.class);
         machines = new VirtualMachines(kafka, link);
         machines.probesOnlyPorts = shape.probesOnlyPorts();
+        machines.supportsMarks = shape.supportsMarks();
         shape.startServers(kafka, link);
         shape.startApplications(kafka, clients);
         kafka.advanceClients = clients::advance;

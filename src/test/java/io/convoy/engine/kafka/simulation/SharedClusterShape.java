@@ -43,6 +43,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
     private static final Choice CLIENTS_QUIET =
             Choice.of("clientsQuiet", "none", "none", "none", "none", "none", "25h");
     private static final Choice NODE_STATES = Choice.of("node-states", "provider", "ports");
+    private static final Choice MARKS = Choice.of("marks", "yes", "no");
     private static final Choice JMX = Choice.of("jmx", "yes", "yes", "no");
     private static final Choice AUDIT_TRAFFIC = Choice.of("audit", "idle", "idle", "idle", "sparse");
     private static final Choice FIREWALLED = Choice.of(
@@ -92,6 +93,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                                 KEEP_OLD_DATA,
                                 CLIENTS_QUIET,
                                 NODE_STATES,
+                                MARKS,
                                 JMX,
                                 AUDIT_TRAFFIC,
                                 FIREWALLED,
@@ -125,6 +127,10 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
 
     boolean rebalancesLeaders() {
         return options.is(LEADER_REBALANCE, "true");
+    }
+
+    boolean supportsMarks() {
+        return options.is(MARKS, "yes");
     }
 
     boolean probesOnlyPorts() {

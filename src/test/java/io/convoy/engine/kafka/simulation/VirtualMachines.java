@@ -26,6 +26,8 @@ final class VirtualMachines implements Provisioner {
     /** Whether a machine that does not answer is reported as stopped, as the manual provisioner does. */
     boolean probesOnlyPorts;
 
+    boolean supportsMarks = true;
+
     private final VirtualKafka kafka;
     private final ConvoyLink link;
 
@@ -102,7 +104,7 @@ final class VirtualMachines implements Provisioner {
     @Override
     public ProvisionState stop(NodeOrder order) {
         return change("stops", order, machine -> {
-            marks.put(machine.address, order.mark());
+            marks.put(machine.address, order.mark().filter(mark -> supportsMarks));
             disable(machine);
         });
     }
