@@ -40,6 +40,13 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, Set<String> waivedCli
         return isQuiet() && isQuietTimeOver();
     }
 
+    /** Returns whether the clients move by restarts, and none is known to be left. An answer then excuses no client that turns up later. */
+    boolean haveVisibleClientsRestarted() {
+        return listNotRestarted().isEmpty()
+                && watch.producers().failure().isEmpty()
+                && ClientList.of(watch).statuses().containsValue(ClientList.Status.RESTARTED);
+    }
+
     private boolean isQuietTimeOver() {
         return watch.quietDuration().compareTo(step.quiet()) >= 0;
     }

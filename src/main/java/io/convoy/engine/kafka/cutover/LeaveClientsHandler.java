@@ -97,7 +97,10 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
         if (isObserved) {
             return status.toObservedCompletion();
         }
-        ClientConfirmation.saveTo(context.notes(), watch);
+
+        if (!status.haveVisibleClientsRestarted()) {
+            ClientConfirmation.saveTo(context.notes(), watch);
+        }
         return status.toConfirmedCompletion(context.confirmation().orElseThrow());
     }
 
@@ -116,8 +119,11 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
 
     private ClientWatch pollClients(LeaveClients step, StepContext context, Set<String> waivedClients) {
         Optional<ClientWatch> previousWatch = ClientWatch.find(context.notes());
+        // The check before the brokers stop must not count a write from before the answer.
+        boolean isNewlyAnswered = context.confirmation().isPresent()
+                && context.notes().find(ANSWER_TIME).isEmpty();
         boolean withProducers = previousWatch
-                .map(watch -> isProducerSampleDue(step, watch, context.now()))
+                .map(watch -> isNewlyAnswered || isProducerSampleDue(step, watch, context.now()))
                 .orElse(true);
         ClientSample sample = sampler.sampleClients(context.cluster(), step.brokers(), withProducers);
 

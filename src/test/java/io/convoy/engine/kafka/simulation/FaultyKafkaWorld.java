@@ -59,7 +59,7 @@ final class FaultyKafkaWorld implements World {
     private boolean isWatchingClients;
     private boolean isAtCutover;
     private boolean haveOwnersBeenAsked;
-    private final Set<RandomClient> namedProducers = new HashSet<>();
+    private final Set<RandomClient> namedClients = new HashSet<>();
     private final Map<RandomClient, Integer> restartsBeforeCutover = new HashMap<>();
 
     FaultyKafkaWorld(SharedClusterShape shape, long seed) {
@@ -165,10 +165,27 @@ final class FaultyKafkaWorld implements World {
             operator.orElseThrow()
                     .restartClients(
                             clients.all.stream()
-                                    .filter(client -> isForward || !isForgottenInRollback(client))
+                                    .filter(client -> !(isForward
+                                            ? isForgotten(client) && !wasNamed(client)
+                                            : isForgottenInRollback(client)))
                                     .toList(),
                             isForward);
         }
+    }
+
+    /** The owners restart this client only if Convoy names it, and answer yes either way. Old brokers list no producers. */
+    private boolean isForgotten(RandomClient client) {
+        return shape.isForgotten(client) && (!client.isProducer || kafka.isAtLeast("2.8"));
+    }
+
+    /** A fault may hide a client from the brokers for a while. The owners then go by earlier lists, or by the admission that Convoy sees too little. */
+    private boolean wasNamed(RandomClient client) {
+        String message = operator.orElseThrow().convoy().state().reason();
+        return clientList.isListedAsNotRestarted(client, message)
+                || (!invariants.listFaults().isEmpty()
+                        && (namedClients.contains(client)
+                                || message.contains("cannot see all clients")
+                                || !kafka.topics.containsKey(client.topic)));
     }
 
     /** The rollback's question is answered with yes without this client. After another fault, brokers may not show it. */
@@ -232,11 +249,16 @@ final class FaultyKafkaWorld implements World {
             clients.all.stream()
                     .filter(client -> client.isProducer)
                     .forEach(producer -> restartsBeforeCutover.put(producer, producer.restarts));
-            operator.orElseThrow().restartClients(shape.listRestartedEarly(clients), true);
+            operator.orElseThrow()
+                    .restartClients(
+                            shape.listRestartedEarly(clients).stream()
+                                    .filter(client -> !isForgotten(client))
+                                    .toList(),
+                            true);
         }
         clients.all.stream()
-                .filter(client -> client.isProducer && clientList.isListedAsNotRestarted(client, message))
-                .forEach(namedProducers::add);
+                .filter(client -> clientList.isListedAsNotRestarted(client, message))
+                .forEach(namedClients::add);
         if (!kafka.topics.containsKey("orders")
                 && !shape.listRestartedEarly(clients).isEmpty()) {
             // No broker shows a forgotten producer that has had nothing to write to since the cutover began.
@@ -245,7 +267,7 @@ final class FaultyKafkaWorld implements World {
                             clients.all.stream()
                                     .filter(client -> client.topic.equals("orders")
                                             && client.restarts == restartsBeforeCutover.getOrDefault(client, 0)
-                                            && !namedProducers.contains(client))
+                                            && !(client.isProducer && namedClients.contains(client)))
                                     .toList(),
                             true);
         }

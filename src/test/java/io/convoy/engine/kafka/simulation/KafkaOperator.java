@@ -91,7 +91,9 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
                     .collect(Collectors.toCollection(TreeSet::new));
             record("waives " + names);
             clients.all.stream()
-                    .filter(client -> names.contains("client:" + client.name) && !client.hasNewBootstrapServers)
+                    .filter(client -> (names.contains("client:" + client.name)
+                                    || names.contains("client:producer-id=" + clients.getProducerId(client)))
+                            && !client.hasNewBootstrapServers)
                     .forEach(client -> {
                         client.hasNewBootstrapServers = true;
                         clients.restart(client);

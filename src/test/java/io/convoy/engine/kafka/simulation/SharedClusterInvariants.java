@@ -49,6 +49,7 @@ final class SharedClusterInvariants {
     /** Lists the kinds of fault that the simulator has injected so far. */
     Set<String> listFaults() {
         return trace.lines().stream()
+                .filter(line -> line.text().startsWith("FAULT"))
                 .map(line -> FAULT.matcher(line.text()))
                 .filter(Matcher::lookingAt)
                 .map(fault -> fault.group(1))

@@ -60,6 +60,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
             Choice.of("librdkafka", "none", "none", "none", "none", "healthy", "firewalled", "one-of-two-firewalled");
     private static final Choice RESTARTED_EARLY =
             Choice.of("restarted-early", "none", "none", "none", "all", "all-but-one");
+    private static final Choice FORGOTTEN = Choice.of("forgotten", "none", "orders-reader", "orders-writer1");
     private static final Choice FORGOTTEN_IN_ROLLBACK =
             Choice.of("forgotten-in-rollback", "none", "orders-reader", "orders-writer1");
     private static final Choice METADATA_REQUESTS = Choice.of("metadata-requests", "bootstrap", "any-broker");
@@ -99,6 +100,7 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                                 FIREWALLED,
                                 LIBRDKAFKA,
                                 RESTARTED_EARLY,
+                                FORGOTTEN,
                                 FORGOTTEN_IN_ROLLBACK,
                                 METADATA_REQUESTS,
                                 LEADER_REBALANCE))
@@ -115,6 +117,10 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
         return clients.all.stream()
                 .filter(client -> !options.is(RESTARTED_EARLY, "none") && !forgotten.equals(Optional.of(client)))
                 .toList();
+    }
+
+    boolean isForgotten(RandomClient client) {
+        return options.is(FORGOTTEN, client.name);
     }
 
     boolean isForgottenInRollback(RandomClient client) {
