@@ -44,6 +44,10 @@ final class ConsumerOutputCheck implements StepPreparation {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
+        if (position.findClientGate().isPresent() && context.notes().find(KEY).isPresent()) {
+            // After a cancelled downtime, the consumers stop at later offsets.
+            context.notes().remove(KEY);
+        }
         if (position.direction() == RunState.Direction.BACK
                 || position.currentSteps(TwoClusterStep.TranslateGroups.class)
                         .noneMatch(step ->

@@ -106,20 +106,20 @@ class CommonCutoverTest {
     void aTopicThatLosesAWriterIsAWarningUntilItsRateRecovers() {
         spend("switch-producers", () -> {});
         spend("arriving-" + NEW, () -> {
-            clusters.write(NEW, "clicks", 5);
-            clusters.write(NEW, "orders", 1);
+            clusters.write(NEW, "clicks", 50);
+            clusters.write(NEW, "orders", 20);
         });
 
         assertThat(StepObjections.listIn(watch("arriving-" + NEW).orElseThrow()))
                 .extracting(StepObjection::name)
                 .containsExactly("progress:orders");
-        spend("arriving-" + NEW, () -> clusters.write(NEW, "orders", 5));
+        spend("arriving-" + NEW, () -> clusters.write(NEW, "orders", 50));
         assertThat(watch("arriving-" + NEW)).isEmpty();
     }
 
     private void writeAndCopy() {
         for (String topic : List.of("orders", "clicks")) {
-            List.of(OLD, NEW).forEach(side -> clusters.write(side, topic, 5));
+            List.of(OLD, NEW).forEach(side -> clusters.write(side, topic, 50));
         }
         clusters.copyAll(OLD);
     }
