@@ -21,9 +21,13 @@ import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepRole;
 import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
+import io.convoy.migration.provision.NodeOrder;
+import io.convoy.migration.provision.ProvisionState;
+import io.convoy.migration.provision.ProvisionerSelector;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -40,14 +44,16 @@ import java.util.stream.Stream;
 final class TwoClusterRestoreProbe implements RestoreProbe {
 
     private final ClusterContents.Factory clusters;
+    private final ProvisionerSelector provisioners;
 
     @Inject
-    TwoClusterRestoreProbe(KafkaConnections connections) {
-        this(LiveClusterContents.createFactory(connections));
+    TwoClusterRestoreProbe(KafkaConnections connections, ProvisionerSelector provisioners) {
+        this(LiveClusterContents.createFactory(connections), provisioners);
     }
 
-    TwoClusterRestoreProbe(ClusterContents.Factory clusters) {
+    TwoClusterRestoreProbe(ClusterContents.Factory clusters, ProvisionerSelector provisioners) {
         this.clusters = clusters;
+        this.provisioners = provisioners;
     }
 
     @Override
@@ -76,6 +82,7 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
             return Stream.of(
                             listEarlyClients(run, position, context.notes(), destination),
                             listEarlyCopies(run, position, partitions, destination),
+                            listEarlyWorkers(position, context),
                             listUnrecordedTopics(run, position, context, partitions))
                     .flatMap(List::stream)
                     .toList();
@@ -142,16 +149,37 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
     private static List<Difference> listEarlyCopies(
             TwoClusterRun run, Position position, Set<PartitionId> partitions, ClusterContents destination) {
         boolean isEarly = run.isMirrored()
-                && !hasReached(
-                        position,
-                        step -> step.apply() instanceof GeneralStep.ProvisionNodes nodes
-                                && nodes.software().equals(MirrorSettings.SOFTWARE))
+                && !hasStartedMirror(position)
                 && partitions.stream()
                         .map(destination.readCopiedOffsets(run.source()))
                         .anyMatch(Optional::isPresent);
         return isEarly
                 ? List.of(new Difference("MirrorMaker", "copying to " + run.destination(), "no copy yet"))
                 : List.of();
+    }
+
+    /** A worker that is starting, or cut off from the source, has copied nothing yet. */
+    private List<Difference> listEarlyWorkers(Position position, StepContext context) {
+        return position.allSteps(GeneralStep.ProvisionNodes.class)
+                .filter(step -> startsWorkers(step) && !hasStartedMirror(position))
+                .flatMap(step -> step.nodes().stream().map(node -> NodeOrder.of(context.cluster(), step, node)))
+                .filter(worker ->
+                        isStarted(provisioners.provisionerFor(context.cluster()).readState(worker)))
+                .map(worker -> new Difference("MirrorMaker " + worker.node(), "started", "no worker yet"))
+                .toList();
+    }
+
+    private static boolean isStarted(ProvisionState state) {
+        return state instanceof ProvisionState.Present || state instanceof ProvisionState.Underway;
+    }
+
+    private static boolean hasStartedMirror(Position position) {
+        return hasReached(position, step -> startsWorkers(step.apply()));
+    }
+
+    private static boolean startsWorkers(Step step) {
+        return step instanceof GeneralStep.ProvisionNodes nodes
+                && nodes.software().equals(MirrorSettings.SOFTWARE);
     }
 
     /** The run's view of an existing destination lacks the topics that it created after the backup, and so their clients. */

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.guards;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.convoy.Stubs;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
@@ -13,6 +14,9 @@ import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.provision.ProvisionState;
+import io.convoy.migration.provision.Provisioner;
+import io.convoy.migration.provision.ProvisionerSelector;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -58,7 +62,11 @@ class RestoredTwoClusterRunTest {
     }
 
     private List<Difference> probe(String step) {
-        return new TwoClusterRestoreProbe(world).findLaterProgress(at(step).position(), at(step).context());
+        return new TwoClusterRestoreProbe(
+                        world,
+                        new ProvisionerSelector(() ->
+                                Stubs.create(Provisioner.class, (method, arguments) -> new ProvisionState.Absent())))
+                .findLaterProgress(at(step).position(), at(step).context());
     }
 
     private PlanPosition at(String step) {
