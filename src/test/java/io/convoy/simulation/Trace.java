@@ -3,6 +3,7 @@ package io.convoy.simulation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** What has happened in a move, in order. Two executions of one scenario have equal traces. */
@@ -26,6 +27,11 @@ public final class Trace {
     }
 
     public List<Line> lines() {
-        return List.copyOf(lines);
+        return Collections.unmodifiableList(lines);
+    }
+
+    /** Frees the lines of a move that has passed. */
+    public void clear() {
+        lines.clear();
     }
 }

@@ -6,11 +6,11 @@ import io.convoy.simulation.search.Invariant;
 import io.convoy.simulation.search.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What must hold throughout the move of a shared cluster. */
@@ -26,6 +26,8 @@ final class SharedClusterInvariants {
     /** A breach within one of Convoy's calls is thrown afterwards, so that Convoy cannot catch it. */
     private final List<Violation> breaches = new ArrayList<>();
 
+    private final Set<String> faults = new HashSet<>();
+    private int scannedLines;
     private boolean hadController = true;
 
     SharedClusterInvariants(VirtualKafka kafka, RandomClients clients, Trace trace) {
@@ -48,12 +50,13 @@ final class SharedClusterInvariants {
 
     /** Lists the kinds of fault that the simulator has injected so far. */
     Set<String> listFaults() {
-        return trace.lines().stream()
-                .filter(line -> line.text().startsWith("FAULT"))
+        List<Trace.Line> lines = trace.lines();
+        lines.subList(scannedLines, lines.size()).stream()
                 .map(line -> FAULT.matcher(line.text()))
                 .filter(Matcher::lookingAt)
-                .map(fault -> fault.group(1))
-                .collect(Collectors.toSet());
+                .forEach(fault -> faults.add(fault.group(1)));
+        scannedLines = lines.size();
+        return faults;
     }
 
     void check() {

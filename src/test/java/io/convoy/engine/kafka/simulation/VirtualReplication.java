@@ -1,11 +1,14 @@
 package io.convoy.engine.kafka.simulation;
 
 import io.convoy.simulation.VirtualTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -30,7 +33,15 @@ final class VirtualReplication {
 
     private record Channel(int broker, String role, boolean isThrottled, double bytesPerSecond) {}
 
-    private record Copy(VirtualPartition partition, Channel sender, Channel receiver) {}
+    private record Copy(VirtualPartition partition, Channel sender, Channel receiver) {
+
+        long countSecondsAt(double rate) {
+            double gain = rate - partition.bytesPerSecond;
+            return gain > 0
+                    ? Math.max(1, (long) Math.ceil(partition.missingBytes.getOrDefault(receiver.broker(), 0.0) / gain))
+                    : Long.MAX_VALUE;
+        }
+    }
 
     VirtualReplication(VirtualKafka kafka) {
         this.kafka = kafka;
@@ -41,12 +52,31 @@ final class VirtualReplication {
         long now = VirtualTime.currentTimeMillis();
         while (now - advancedToMillis >= STEP_MILLIS) {
             reassigned.removeIf(partition -> !partition.isBeingReassigned() && partition.missingBytes.isEmpty());
-            advancedToMillis = copyForOneSecond() ? advancedToMillis + STEP_MILLIS : now;
+            Map<Copy, Double> rates = computeRates();
+            // The rates stay the same until a copy ends.
+            long seconds = Math.min((now - advancedToMillis) / STEP_MILLIS, countSecondsToFirstEnd(rates));
+            rates.forEach(
+                    (copy, rate) -> fetch(copy.partition(), copy.receiver().broker(), rate, seconds));
+            advancedToMillis = rates.isEmpty() ? now : advancedToMillis + seconds * STEP_MILLIS;
         }
     }
 
-    /** Returns whether any copy could advance. */
-    private boolean copyForOneSecond() {
+    Optional<Instant> findNextCompletion() {
+        long seconds = countSecondsToFirstEnd(computeRates());
+        return seconds == Long.MAX_VALUE
+                ? Optional.empty()
+                : Optional.of(Instant.ofEpochMilli(advancedToMillis).plusSeconds(seconds));
+    }
+
+    private static long countSecondsToFirstEnd(Map<Copy, Double> rates) {
+        return rates.entrySet().stream()
+                .mapToLong(rate -> rate.getKey().countSecondsAt(rate.getValue()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the bytes a second of each copy that can advance. */
+    private Map<Copy, Double> computeRates() {
         List<Copy> copies = new ArrayList<>();
         Map<Channel, Integer> users = new HashMap<>();
         for (VirtualPartition partition : reassigned) {
@@ -61,19 +91,21 @@ final class VirtualReplication {
             users.merge(copy.sender(), 1, Integer::sum);
             users.merge(copy.receiver(), 1, Integer::sum);
         }
+        Map<Copy, Double> rates = new LinkedHashMap<>();
         for (Copy copy : copies) {
-            fetch(
-                    copy.partition(),
-                    copy.receiver().broker(),
+            rates.put(
+                    copy,
                     Math.min(
                             copy.sender().bytesPerSecond() / users.getOrDefault(copy.sender(), 1),
                             copy.receiver().bytesPerSecond() / users.getOrDefault(copy.receiver(), 1)));
         }
-        return !copies.isEmpty();
+        return rates;
     }
 
-    private void fetch(VirtualPartition partition, int follower, double bytes) {
-        double missing = partition.missingBytes.getOrDefault(follower, 0.0) + partition.bytesPerSecond;
+    private void fetch(VirtualPartition partition, int follower, double rate, long seconds) {
+        double bytes = rate * seconds;
+        double missing =
+                partition.missingBytes.getOrDefault(follower, 0.0) + (double) partition.bytesPerSecond * seconds;
         copiedBytes += Math.min(missing, bytes);
         if (missing > bytes) {
             partition.missingBytes.replace(follower, missing - bytes);
