@@ -96,7 +96,6 @@ public final class LongMove {
     /** Resets the clock, and returns Convoy's beans for one engine. The caller adds the simulated connections. */
     public static Beans createBeans(String... enginePackages) {
         VirtualTime.reset();
-        StandIns.resetIds();
         Beans beans = new Beans(Stream.concat(
                         Stream.of(
                                 "io.convoy.inventory.applications",

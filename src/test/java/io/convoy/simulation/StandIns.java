@@ -40,16 +40,11 @@ public final class StandIns {
     private static final Map<List<Class<?>>, Class<?>> SUBCLASSES = new HashMap<>();
     private static final Map<Class<?>, Map<String, List<Method>>> METHODS = new HashMap<>();
 
-    private static final Random IDS = new Random();
-
     private StandIns() {}
 
-    static void resetIds() {
-        IDS.setSeed(0);
-    }
-
     public static UUID randomUUID() {
-        return new UUID(IDS.nextLong(), IDS.nextLong());
+        Random ids = Timeline.current().ids;
+        return new UUID(ids.nextLong(), ids.nextLong());
     }
 
     public static TransactionRunnerOptions requiringNew() {

@@ -5,9 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -17,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The clock and the event queue of a simulation. Everything runs on the test's thread. Under {@link OnVirtualTime},
+ * The clock and the event queue of the current {@link Timeline}. Everything runs on the test's thread. Under {@link OnVirtualTime},
  * production code reads this clock where it would read the system's.
  */
 public final class VirtualTime {
@@ -33,31 +31,15 @@ public final class VirtualTime {
      */
     public static final ExecutorService EXECUTOR = new InlineExecutor();
 
-    private record Event(long dueNanos, long sequence, Runnable action) {}
-
-    private static final PriorityQueue<Event> EVENTS =
-            new PriorityQueue<>(Comparator.comparingLong(Event::dueNanos).thenComparingLong(Event::sequence));
-
-    private static long nanos;
-    private static long sequence;
-
-    /** When the last of the tasks that the current one has forked ends. */
-    private static long forkEndNanos;
-
-    private static Runnable observer = () -> {};
-
     private VirtualTime() {}
 
     public static void reset() {
-        EVENTS.clear();
-        observer = () -> {};
-        nanos = 0;
-        forkEndNanos = 0;
+        Timeline.current().reset();
     }
 
     /** Sets what runs after every event, until the next reset. */
     public static void observeEvents(Runnable action) {
-        observer = action;
+        Timeline.current().observer = action;
     }
 
     public static Duration since(Instant start) {
@@ -65,11 +47,11 @@ public final class VirtualTime {
     }
 
     public static Instant now() {
-        return START.plusNanos(nanos);
+        return Timeline.current().now();
     }
 
     public static long nanoTime() {
-        return nanos;
+        return Timeline.current().nanos;
     }
 
     public static long currentTimeMillis() {
@@ -82,7 +64,7 @@ public final class VirtualTime {
 
     /** Lets time pass within a call. Events that become due wait until the poll has ended. */
     public static void spend(Duration time) {
-        nanos += time.toNanos();
+        Timeline.current().nanos += time.toNanos();
     }
 
     public static ExecutorService newCachedThreadPool() {
@@ -94,7 +76,8 @@ public final class VirtualTime {
     }
 
     public static <T> T join(CompletableFuture<T> future) {
-        nanos = Math.max(nanos, forkEndNanos);
+        Timeline timeline = Timeline.current();
+        timeline.nanos = Math.max(timeline.nanos, timeline.forkEndNanos);
         if (!future.isDone()) {
             throw new AssertionError("The simulation has one thread, so this future would never complete");
         }
@@ -102,7 +85,7 @@ public final class VirtualTime {
     }
 
     public static void schedule(Instant at, Runnable action) {
-        EVENTS.add(new Event(Duration.between(START, at).toNanos(), sequence++, action));
+        Timeline.current().schedule(at, action);
     }
 
     public static void after(Duration delay, Runnable action) {
@@ -118,31 +101,7 @@ public final class VirtualTime {
 
     /** Runs the events up to a time, which they may change. An event does not delay what follows it. */
     public static void advanceTo(Supplier<Instant> end) {
-        while (true) {
-            long endNanos = Math.max(nanos, Duration.between(START, end.get()).toNanos());
-            if (EVENTS.isEmpty() || EVENTS.element().dueNanos() > endNanos) {
-                nanos = endNanos;
-                return;
-            }
-            Event event = EVENTS.remove();
-            nanos = Math.max(nanos, event.dueNanos());
-            runBeside(event.action());
-            observer.run();
-        }
-    }
-
-    /** Runs an action without using the caller's time, and returns when it has ended. */
-    private static long runBeside(Runnable action) {
-        long start = nanos;
-        long callersForkEnd = forkEndNanos;
-        forkEndNanos = start;
-        try {
-            action.run();
-            return nanos;
-        } finally {
-            nanos = start;
-            forkEndNanos = callersForkEnd;
-        }
+        Timeline.current().advanceTo(end);
     }
 
     private static final class InlineExecutor extends AbstractExecutorService {
@@ -152,7 +111,8 @@ public final class VirtualTime {
             if (task instanceof FutureTask) {
                 task.run();
             } else {
-                forkEndNanos = Math.max(forkEndNanos, runBeside(task));
+                Timeline timeline = Timeline.current();
+                timeline.forkEndNanos = Math.max(timeline.forkEndNanos, timeline.runBeside(task));
             }
         }
 

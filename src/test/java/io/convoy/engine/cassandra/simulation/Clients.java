@@ -25,7 +25,7 @@ final class Clients {
 
         String datacenter;
         boolean isRunning = true;
-        Instant movedAt = VirtualTime.START;
+        Instant movedAt = VirtualTime.now();
 
         Application(String datacenter) {
 

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.zookeeper;
 
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.simulation.Timeline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,12 +25,10 @@ public final class SubstitutedZooKeeper {
         Optional<ZooKeeper> openSession(String host);
     }
 
-    private static Optional<Servers> servers = Optional.empty();
-
     private SubstitutedZooKeeper() {}
 
     public static void install(Servers simulated) {
-        servers = Optional.of(simulated);
+        Timeline.current().putLocal(Servers.class, simulated);
     }
 
     static Socket openSocket(ZooKeeperAccess access, Endpoint server, Duration timeout) {
@@ -42,7 +41,8 @@ public final class SubstitutedZooKeeper {
 
             @Override
             public InputStream getInputStream() throws IOException {
-                return new ByteArrayInputStream(servers.orElseThrow()
+                return new ByteArrayInputStream(Timeline.current()
+                        .getLocal(Servers.class)
                         .answerCommand(server.host(), command.toString(StandardCharsets.US_ASCII))
                         .getBytes(StandardCharsets.US_ASCII));
             }
@@ -52,7 +52,7 @@ public final class SubstitutedZooKeeper {
     static ZooKeeper connect(
             ZooKeeperAccess access, List<Endpoint> endpoints, ZooKeeperSession.ClientFactory<?> factory) {
         return endpoints.stream()
-                .flatMap(endpoint -> servers.orElseThrow().openSession(endpoint.host()).stream())
+                .flatMap(endpoint -> Timeline.current().getLocal(Servers.class).openSession(endpoint.host()).stream())
                 .findFirst()
                 .orElseThrow(() -> new UnreachableKafkaException(
                         "ZooKeeper at " + endpoints + " does not serve clients at the moment"));
