@@ -32,6 +32,12 @@ import java.util.TreeMap;
 @Singleton
 final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNoClientsHandler.Memory> {
 
+    /**
+     * A restart erases a node's counters. If the gap in its samples is at most this part of the quiet time, it only prolongs that time.
+     * Otherwise a large datacenter, in which some node reboots every day, would never be proven quiet.
+     */
+    private static final int TOLERATED_GAP_DIVISOR = 100;
+
     private final ClientSampler sampler;
 
     /**
@@ -84,13 +90,17 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
                         sample, activity, step.allowsIdlePools().orElse(false)),
                 ClientCheckIntervals.POLL_INTERVAL);
 
+        Duration quietPeriod = requiredQuietPeriod(step, context);
+        Duration unobserved = activity.restartedNodes().isEmpty()
+                ? Duration.ZERO
+                : Duration.between(sample.findIntervalStart(previousLog.latest()), sample.taken());
         boolean restartsQuietPeriod = objectionOutcome.isPresent()
                 || withLateNodes.isPresent()
                 || !activity.isQuiet()
-                || !activity.restartedNodes().isEmpty();
+                || unobserved.compareTo(quietPeriod.dividedBy(TOLERATED_GAP_DIVISOR)) > 0;
         Instant quietSince = restartsQuietPeriod
                 ? context.now()
-                : storedMemory.map(Memory::taken).orElse(context.now());
+                : storedMemory.map(stored -> stored.taken().plus(unobserved)).orElse(context.now());
         boolean hasUnknownSender = restartsQuietPeriod
                 ? activity.hasUnknownSender()
                 : storedMemory.flatMap(Memory::hasUnknownSender).orElse(false);
@@ -99,12 +109,11 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
         if (objectionOutcome.isPresent()) {
             return objectionOutcome.get();
         }
-        Duration quietPeriod = requiredQuietPeriod(step, context);
         if (context.now().isBefore(quietSince.plus(quietPeriod))) {
             return awaitQuiet(step.datacenter(), quietPeriod, log, quietSince, hasUnknownSender);
         }
         tracker.saveLog(ClientActivityLog.startWith(sample));
-        return toDoneOutcome(step, sample, quietSince, context);
+        return toDoneOutcome(step, log, sample, quietSince, context);
     }
 
     /**
@@ -140,7 +149,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     }
 
     private static Outcome toDoneOutcome(
-            ProveNoClients step, ClientSample sample, Instant quietSince, StepContext context) {
+            ProveNoClients step, ClientActivityLog log, ClientSample sample, Instant quietSince, StepContext context) {
         List<String> evidence = new ArrayList<>();
         String nodeCountText = Plurals.format(sample.nodes().size(), "node") + " of " + step.datacenter();
         evidence.add("From " + DurationText.formatInstant(quietSince) + " to "
@@ -159,6 +168,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
                     "Cassandra 3.11 only counts its connections and its writes, so every write counted as a client's");
         }
         sample.unread().keySet().forEach(node -> evidence.add(node + " is down and was not read"));
+        evidence.addAll(log.gaps());
         return new Outcome.Done(evidence);
     }
 

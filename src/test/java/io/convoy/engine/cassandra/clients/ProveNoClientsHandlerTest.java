@@ -128,6 +128,17 @@ class ProveNoClientsHandlerTest {
     }
 
     @Test
+    void aRestartBetweenTwoCloseSamplesOnlyProlongsTheQuietTime() {
+        poll(0);
+        poll(500);
+        cluster.oldNode.startMillis++;
+        poll(6);
+
+        assertThat(poll(99)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(poll(1)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
     void aNodeThatCannotBeReadProvesNothingUnlessItsPortIsClosed() {
         cluster.oldNode.isDown = true;
         cluster.oldNode.failure = Optional.of("no answer");
