@@ -148,10 +148,11 @@ public class UnattendedGates {
 
     private static void askEarly(int index, ClientArrivalProbe probe, Position position, StepContext context) {
         boolean isWaived = GateWaits.of(context.cluster()).waivesPointOfNoReturn();
+        boolean hasLead =
+                GateWaits.findEarlyStart(position.plan().steps(), index).isPresent();
         boolean isDue = position.findClientGate()
-                .map(gate -> isWaived && gate.step().isWatch())
-                .orElseGet(() ->
-                        GateWaits.findEarlyStart(position.plan().steps(), index).isPresent());
+                .map(gate -> (isWaived || hasLead) && gate.step().isWatch())
+                .orElse(hasLead);
         if (!isDue) {
             return;
         }

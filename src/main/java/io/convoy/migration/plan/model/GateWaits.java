@@ -4,6 +4,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -52,7 +53,8 @@ public record GateWaits(boolean waivesNewBrokers, boolean waivesPointOfNoReturn)
 
     /**
      * Returns the index of the earlier step at whose start a gate's question is asked, so that the wait for its answer
-     * overlaps the steps between them. A point of no return is asked once the last clients have moved.
+     * overlaps the steps between them. A point of no return is asked once the last clients have moved. If their cutover has its own
+     * quiet time, that is the step, and the question comes when its quiet time starts.
      */
     public static OptionalInt findEarlyStart(List<PlannedStep> steps, int gate) {
         if (!(steps.get(gate).apply() instanceof GeneralStep.PointOfNoReturn)) {
@@ -61,7 +63,10 @@ public record GateWaits(boolean waivesNewBrokers, boolean waivesPointOfNoReturn)
         Duration lead = Duration.ZERO;
         for (int index = gate - 1; index >= 0; index--) {
             if (ClientGate.ofStep(steps.get(index)).isPresent()) {
-                return lead.compareTo(SHORTEST_LEAD) < 0 ? OptionalInt.empty() : OptionalInt.of(index + 1);
+                Optional<Duration> quietTime = steps.get(index).apply().findQuietTime();
+                return lead.plus(quietTime.orElse(Duration.ZERO)).compareTo(SHORTEST_LEAD) < 0
+                        ? OptionalInt.empty()
+                        : OptionalInt.of(quietTime.isPresent() ? index : index + 1);
             }
             lead = lead.plus(steps.get(index).expected());
         }

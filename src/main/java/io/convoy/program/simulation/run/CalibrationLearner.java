@@ -73,12 +73,9 @@ public final class CalibrationLearner {
                 continue;
             }
             step.time().data().ifPresent(work -> addDataWork(work, step, attempts, member));
-            if (step.time().asksPeople()) {
-                addAnswer(
-                        step,
-                        reports.get(index),
-                        listAttempts(reports.get(step.earlyStart().orElse(index))),
-                        member);
+            // Of an early question, only a late answer has a recorded time, so learning from those would overstate all.
+            if (step.time().asksPeople() && step.earlyStart().isEmpty()) {
+                addAnswer(step, reports.get(index), attempts, member);
             }
             if (!step.interruptible()
                     && !step.time().asksPeople()
@@ -116,12 +113,8 @@ public final class CalibrationLearner {
                 .add(new DataSample(seconds / step.time().work().toSeconds(), bytes));
     }
 
-    /** Without a recorded answer, people have acted one quiet time before the step's end. That is unknown for an early question. */
+    /** Without a recorded answer, people have acted one quiet time before the step's end. */
     private void addAnswer(EstimatedStep step, StepReport report, List<Span> askingAttempts, ProgramMember member) {
-        if (askingAttempts.isEmpty()
-                || (step.earlyStart().isPresent() && report.answeredAt().isEmpty())) {
-            return;
-        }
         Instant asked = askingAttempts.get(0).from();
         Instant ended = report.answeredAt()
                 .orElse(askingAttempts.get(askingAttempts.size() - 1).to());

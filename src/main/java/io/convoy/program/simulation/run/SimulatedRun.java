@@ -169,6 +169,11 @@ public final class SimulatedRun {
         }
     }
 
+    /** An early question follows the move of the clients, not the request for it. */
+    void recordAnswer(Instant at) {
+        stepStarts[stepIndex] = at;
+    }
+
     void beginAttempt(Instant at) {
         stepStarts[stepIndex] = at;
         state = activeState().resume();

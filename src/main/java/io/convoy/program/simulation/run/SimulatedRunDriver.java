@@ -203,6 +203,7 @@ public final class SimulatedRunDriver {
             return;
         }
         Instant answeredAt = step.time().asksPeople() ? drawAnswer(run, begunAt) : begunAt;
+        run.recordAnswer(answeredAt);
         Instant workStart = answeredAt.plus(step.time().delay());
         SimulationRandom.AttemptDraw draw = simulationRandom.drawAttempt(
                 run,
