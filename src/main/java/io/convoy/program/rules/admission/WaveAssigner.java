@@ -1,16 +1,21 @@
 package io.convoy.program.rules.admission;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.program.rules.model.Dependency;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.model.Wave;
 import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.rules.selection.Selector;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -49,14 +54,42 @@ final class WaveAssigner {
             List<SchedulingSubject> subjects = byWave.get(i);
             program.waves().get(i).select().ifPresent(selector -> moveSelectedClusters(selector, unassigned, subjects));
         }
+        List<SchedulingSubject> pilots = new ArrayList<>();
         for (int i = 0; i < byWave.size(); i++) {
             Wave wave = program.waves().get(i);
-            List<SchedulingSubject> ordered = orderWithinWave(wave, program, byWave.get(i));
+            byWave.set(i, orderWithinWave(wave, program, byWave.get(i)));
+            byWave.get(i).stream().limit(wave.pilotCount()).forEach(pilots::add);
+        }
+        Predicate<SchedulingSubject> isAwaitedByPilot = selectPrerequisites(pilots, program.dependencies());
+        for (int i = 0; i < byWave.size(); i++) {
+            Wave wave = program.waves().get(i);
+            List<SchedulingSubject> ordered = new ArrayList<>(byWave.get(i));
+            if (wave.order().equals(Optional.of(Wave.Order.LONGEST_FIRST))) {
+                // A whole wave waits for its pilots, so their prerequisites start the longest chains. This wave keeps
+                // its own pilots.
+                ordered.subList(Math.min(wave.pilotCount(), ordered.size()), ordered.size())
+                        .sort(Comparator.comparing(subject -> !isAwaitedByPilot.test(subject)));
+            }
             for (int index = 0; index < ordered.size(); index++) {
                 assignments.add(new WaveAssignment(ordered.get(index), wave, index));
             }
         }
         return assignments;
+    }
+
+    private static Predicate<SchedulingSubject> selectPrerequisites(
+            List<SchedulingSubject> dependents, List<Dependency> rules) {
+        Map<Dependency, Set<String>> sharedValues = new LinkedHashMap<>();
+        rules.forEach(rule -> sharedValues.put(
+                rule,
+                dependents.stream()
+                        .filter(rule.clusters()::matches)
+                        .flatMap(dependent -> rule.listSharedValues(dependent).stream())
+                        .collect(Collectors.toSet())));
+        sharedValues.values().removeIf(Set::isEmpty);
+        return subject -> sharedValues.entrySet().stream()
+                .anyMatch(rule -> rule.getKey().after().matches(subject)
+                        && !Collections.disjoint(rule.getValue(), rule.getKey().listSharedValues(subject)));
     }
 
     private static void moveSelectedClusters(

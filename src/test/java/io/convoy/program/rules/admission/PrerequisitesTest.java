@@ -65,10 +65,28 @@ class PrerequisitesTest {
         assertThat(roster.findDependencyCycle()).hasSize(2);
     }
 
+    @Test
+    void theClustersThatAPilotWaitsForFollowTheirOwnWavesPilots() {
+        String program = """
+                waves:
+                  - {name: streams, select: kind=kafka, order: LONGEST_FIRST, pilots: 1}
+                  - {name: stores, select: kind=cassandra, pilots: 1}
+                dependencies: [{clusters: kind=cassandra, after: kind=kafka, sharing: team}]
+                """;
+
+        assertThat(parseRoster(6, program).members())
+                .map(ProgramMember::toString)
+                .containsExactly("c0", "c4", "c2", "c1", "c3", "c5");
+    }
+
     private static ProgramRoster createRoster(int size, String rule) {
+        return parseRoster(
+                size, "waves: [{name: all, select: '', order: LONGEST_FIRST}]\ndependencies: [{" + rule + "}]");
+    }
+
+    private static ProgramRoster parseRoster(int size, String program) {
         return ProgramRoster.of(
-                ProgramSerializer.parse(
-                        "waves: [{name: all, select: '', order: LONGEST_FIRST}]\ndependencies: [{" + rule + "}]"),
+                ProgramSerializer.parse(program),
                 IntStream.range(0, size)
                         .mapToObj(number -> ProgramFixtures.cluster(
                                 "c" + number,
