@@ -3,6 +3,7 @@ package io.convoy.program.simulation.run;
 import io.convoy.migration.plan.model.DataWork;
 import io.convoy.program.rules.estimate.EstimatedStep;
 import io.convoy.program.rules.selection.DurationModel;
+import io.convoy.program.rules.windows.OpenTimes;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -29,6 +30,8 @@ final class SimulationRandom {
     private static final int ANSWER_STREAM = 3_000_000;
 
     private static final int MAX_REDRAWS = 64;
+    private static final int MAX_WINDOW_DRAWS = 12;
+    private static final long HALF_A_DAY_SECONDS = Duration.ofHours(12).toSeconds();
 
     // The assumed 90th percentiles, as multiples of the median.
     private static final double WORK_P90 = 1.4;
@@ -79,9 +82,33 @@ final class SimulationRandom {
         List<Duration> observed = randomness.calibration().answers();
         return Duration.ofSeconds(drawAtLeast(
                 waited,
-                () -> observed.isEmpty() || !randomness.variesDurations()
-                        ? answerSeconds * drawFactor(ANSWER_P90, random)
-                        : (double) observed.get(random.nextInt(observed.size())).toSeconds()));
+                () -> moveIntoWindow(
+                        observed.isEmpty() || !randomness.variesDurations()
+                                ? answerSeconds * drawFactor(ANSWER_P90, random)
+                                : (double) observed.get(random.nextInt(observed.size()))
+                                        .toSeconds(),
+                        run,
+                        random)));
+    }
+
+    /**
+     * Moves a slow answer by up to half a day either way, to a time at which a window is open. Such a delay already includes a night.
+     * If it ended in another one, the run would wait for the morning twice.
+     */
+    private double moveIntoWindow(double seconds, SimulatedRun run, SplittableRandom random) {
+        OpenTimes open = run.member.open();
+        if (!randomness.variesDurations() || open.isAlways() || seconds < HALF_A_DAY_SECONDS) {
+            return seconds;
+        }
+        for (int draws = 0; draws < MAX_WINDOW_DRAWS; draws++) {
+            double moved = seconds + random.nextLong(-HALF_A_DAY_SECONDS, HALF_A_DAY_SECONDS);
+            if (open.isOpenFor(
+                    Duration.ZERO,
+                    open.workingDays().add(run.findQuestionTime(), Duration.ofSeconds(Math.round(moved))))) {
+                return moved;
+            }
+        }
+        return seconds;
     }
 
     /** Draws seconds on the condition that a time has passed already. An overdue step gets a tenth more, or nothing without randomness. */
