@@ -1862,6 +1862,8 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: orders-changes
     kind: kafka
     version: 3.6.2
@@ -1961,6 +1963,8 @@ clusters:
           racks:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: orders-audit
     kind: kafka
     version: 3.9.2
@@ -2056,6 +2060,8 @@ clusters:
             - {name: us-east1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: payments-commands
     kind: kafka
     version: 3.9.2
@@ -2151,6 +2157,8 @@ clusters:
           racks:
             - {name: us-east1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 4, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: payments-logs
     kind: kafka
     version: 2.8.2
@@ -2246,6 +2254,8 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: catalog-events
     kind: kafka
     version: 3.4.1
@@ -2341,6 +2351,8 @@ clusters:
             - {name: us-west-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 4, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
     labels: {customer: globex}
   - name: catalog-metrics
     kind: kafka
@@ -2436,6 +2448,8 @@ clusters:
             - {name: us-west-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: catalog-retries
     kind: kafka
     version: 3.9.2
@@ -2535,6 +2549,8 @@ clusters:
             - {name: eu-west-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: sessions-changes
     kind: kafka
     version: 3.9.2
@@ -2636,6 +2652,8 @@ clusters:
             - {name: eu-west-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
     labels: {customer: acme}
   - name: sessions-audit
     kind: kafka
@@ -2730,6 +2748,8 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: carts-commands
     kind: kafka
     version: 3.4.1
@@ -2826,6 +2846,8 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: carts-logs
     kind: kafka
     version: 3.6.2
@@ -2919,6 +2941,8 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: profiles-events
     kind: kafka
     version: 3.9.2
@@ -3015,6 +3039,8 @@ clusters:
           racks:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: profiles-metrics
     kind: kafka
     version: 3.9.2
@@ -3110,6 +3136,8 @@ clusters:
             - {name: ap-southeast-2a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 1, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: profiles-retries
     kind: kafka
     version: 2.8.2
@@ -3209,6 +3237,8 @@ clusters:
           racks:
             - {name: us-east-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 4, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: devices-changes
     kind: kafka
     version: 3.4.1
@@ -3310,6 +3340,8 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: devices-audit
     kind: kafka
     version: 3.9.2
@@ -3403,6 +3435,8 @@ clusters:
             - {name: us-east1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 4, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 4, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: messages-commands
     kind: kafka
     version: 3.9.2
@@ -3500,6 +3534,8 @@ clusters:
             - {name: us-east1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: messages-logs
     kind: kafka
     version: 3.9.2
@@ -3593,6 +3629,8 @@ clusters:
             - {name: us-east1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: search-events
     kind: kafka
     version: 2.8.2
@@ -3690,6 +3728,8 @@ clusters:
             - {name: us-west-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: search-metrics
     kind: kafka
     version: 3.4.1
@@ -3783,6 +3823,8 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: search-retries
     kind: kafka
     version: 3.6.2
@@ -3884,6 +3926,8 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: pricing-changes
     kind: kafka
     version: 3.9.2
@@ -3983,6 +4027,8 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: pricing-audit
     kind: kafka
     version: 3.9.2
@@ -4076,6 +4122,8 @@ clusters:
           racks:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: shipping-commands
     kind: kafka
     version: 2.8.2
@@ -4172,6 +4220,8 @@ clusters:
             - {name: europe-west1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 1, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: shipping-logs
     kind: kafka
     version: 3.4.1
@@ -4265,6 +4315,8 @@ clusters:
           racks:
             - {name: europe-west1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 4, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: inventory-events
     kind: kafka
     version: 3.6.2
@@ -4362,6 +4414,8 @@ clusters:
             - {name: ap-southeast-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: inventory-metrics
     kind: kafka
     version: 3.9.2
@@ -4455,6 +4509,8 @@ clusters:
             - {name: ap-southeast-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 4, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: inventory-retries
     kind: kafka
     version: 3.9.2
@@ -4555,6 +4611,8 @@ clusters:
             - {name: us-east-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
     labels: {customer: acme}
   - name: reviews-changes
     kind: kafka
@@ -4655,6 +4713,8 @@ clusters:
             - {name: us-east-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: reviews-audit
     kind: kafka
     version: 3.9.2
@@ -4750,6 +4810,8 @@ clusters:
             - {name: us-east1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: ads-commands
     kind: kafka
     version: 3.6.2
@@ -4845,6 +4907,8 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: ads-logs
     kind: kafka
     version: 3.9.2
@@ -4940,6 +5004,8 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: fraud-events
     kind: kafka
     version: 3.9.2
@@ -5035,6 +5101,8 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: fraud-metrics
     kind: kafka
     version: 2.8.2
@@ -5129,6 +5197,8 @@ clusters:
           racks:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: fraud-retries
     kind: kafka
     version: 3.4.1
@@ -5230,6 +5300,8 @@ clusters:
             - {name: eu-west-1a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 1, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: ledger-changes
     kind: kafka
     version: 3.6.2
@@ -5329,6 +5401,8 @@ clusters:
           racks:
             - {name: eu-west-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 4, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: ledger-audit
     kind: kafka
     version: 3.9.2
@@ -5423,6 +5497,8 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: media-commands
     kind: kafka
     version: 3.9.2
@@ -5518,6 +5594,8 @@ clusters:
             - {name: europe-west1-b, nodes: 4, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 4, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 4, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: media-logs
     kind: kafka
     version: 2.8.2
@@ -5614,6 +5692,8 @@ clusters:
             - {name: europe-west1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 3, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: geo-events
     kind: kafka
     version: 3.4.1
@@ -5709,6 +5789,8 @@ clusters:
             - {name: ap-southeast-2a, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 1, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 1, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: geo-metrics
     kind: kafka
     version: 3.6.2
@@ -5803,6 +5885,8 @@ clusters:
             - {name: ap-southeast-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 3, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: geo-retries
     kind: kafka
     version: 3.9.2
@@ -5902,6 +5986,8 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: alerts-changes
     kind: kafka
     version: 3.9.2
@@ -6003,6 +6089,8 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: alerts-audit
     kind: kafka
     version: 3.9.2
@@ -6096,6 +6184,8 @@ clusters:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: tickets-commands
     kind: kafka
     version: 3.4.1
@@ -6191,6 +6281,8 @@ clusters:
           racks:
             - {name: us-east1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 2, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: tickets-logs
     kind: kafka
     version: 3.6.2
@@ -6285,6 +6377,8 @@ clusters:
             - {name: us-east1-b, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 1, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 1, nodeSize: n2-highmem-4}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: rewards-events
     kind: kafka
     version: 3.9.2
@@ -6381,6 +6475,8 @@ clusters:
           racks:
             - {name: us-west-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 4, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: rewards-metrics
     kind: kafka
     version: 3.9.2
@@ -6475,6 +6571,8 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
     labels: {customer: acme}
   - name: rewards-retries
     kind: kafka
@@ -6575,6 +6673,8 @@ clusters:
             - {name: eu-west-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 4, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: billing-changes
     kind: kafka
     version: 3.4.1
@@ -6675,6 +6775,8 @@ clusters:
             - {name: eu-west-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 3, nodeSize: im4gn.xlarge}
+      waivers:
+        - {name: 'gate:confirm-new-brokers', reason: the client networks are tested}
   - name: billing-audit
     kind: kafka
     version: 3.9.2

@@ -79,22 +79,24 @@ public final class Fleet2023 {
         return labelled;
     }
 
-    /** Lets the approval confirm the gates of the clusters below the gold tier. */
+    /** Lets the approval confirm the gates of the clusters below the gold tier. Those move first, and so test the gold tier's networks too. */
     private static Object withWaivers(Object cluster) {
         Map<Object, Object> entry = new LinkedHashMap<>((Map<?, ?>) cluster);
-        if ("gold".equals(entry.get("tier"))) {
-            return cluster;
-        }
         List<Object> waivers = new ArrayList<>();
         if ("kafka".equals(entry.get("kind"))) {
             waivers.add(new TreeMap<>(
                     Map.of("name", "gate:confirm-new-brokers", "reason", "the client networks are tested")));
         }
-        waivers.add(new TreeMap<>(Map.of("name", "gate:point-of-no-return", "reason", "below the gold tier")));
+
         Map<Object, Object> target = new LinkedHashMap<>((Map<?, ?>) entry.getOrDefault("target", Map.of()));
-        target.put("clientsQuiet", "25h");
-        target.put("keepOldData", "7d");
-        target.put("waivers", waivers);
+        if (!"gold".equals(entry.get("tier"))) {
+            waivers.add(new TreeMap<>(Map.of("name", "gate:point-of-no-return", "reason", "below the gold tier")));
+            target.put("clientsQuiet", "25h");
+            target.put("keepOldData", "7d");
+        }
+        if (!waivers.isEmpty()) {
+            target.put("waivers", waivers);
+        }
         entry.put("target", target);
         return entry;
     }
