@@ -4,6 +4,8 @@ import com.google.common.base.Suppliers;
 import io.convoy.CompiledClasses;
 import io.convoy.Stubs;
 import io.quarkus.runtime.configuration.DurationConverter;
+import io.quarkus.runtime.configuration.MemorySize;
+import io.quarkus.runtime.configuration.MemorySizeConverter;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -82,7 +84,7 @@ public final class Beans {
                 .toList();
     }
 
-    private static List<Class<?>> scanPackage(String name) {
+    public static List<Class<?>> scanPackage(String name) {
         return Stream.of(Singleton.class, ApplicationScoped.class)
                 .flatMap(scope -> CompiledClasses.listAnnotated(name, scope).stream())
                 .sorted(Comparator.<Class<?>, Boolean>comparing(type -> !type.isAnnotationPresent(Alternative.class))
@@ -111,7 +113,7 @@ public final class Beans {
     }
 
     /** Forgets everything that Convoy has only in memory. */
-    void restart() {
+    public void restart() {
         instances.clear();
     }
 
@@ -123,6 +125,15 @@ public final class Beans {
     public void standIn(Class<?> type, Object standIn) {
         standIns.put(type, standIn);
         tables.add(standIn);
+    }
+
+    public void removeStandIn(Class<?> type) {
+        standIns.remove(type);
+    }
+
+    /** Uses another container's bean in place of this one's. */
+    public <T> void share(Class<T> type, Beans owner) {
+        put(type, owner.get(type));
     }
 
     /** Finds a bean's class by its simple name, because many are package-private. */
@@ -258,7 +269,8 @@ public final class Beans {
     private static SmallRyeConfigBuilder configure() {
         return new SmallRyeConfigBuilder()
                 .addDefaultInterceptors()
-                .withConverter(Duration.class, 1_000, new DurationConverter());
+                .withConverter(Duration.class, 1_000, new DurationConverter())
+                .withConverter(MemorySize.class, 1_000, new MemorySizeConverter());
     }
 
     private Object resolve(Type type) {

@@ -27,6 +27,7 @@ public final class OnVirtualTime implements InvocationInterceptor {
 
     private static final String TIME = "io/convoy/simulation/VirtualTime";
     private static final String STAND_INS = "io/convoy/simulation/StandIns";
+    private static final String LARGER_PULLS = "io/convoy/engine/cassandra/verify/LargerPulls";
     private static final String ZOOKEEPER = "io/convoy/engine/kafka/zookeeper/";
 
     /** Maps a method to the class whose static method of the same name is called instead. */
@@ -34,6 +35,7 @@ public final class OnVirtualTime implements InvocationInterceptor {
             Map.entry(
                     "io/convoy/engine/k8ssandra/client/PodHttpClient.send",
                     "io/convoy/engine/k8ssandra/simulation/SimulatedManagementApi"),
+            Map.entry("io/convoy/engine/cassandra/verify/PullPlanner.planCommands", LARGER_PULLS),
             Map.entry("java/lang/System.nanoTime", TIME),
             Map.entry("java/util/concurrent/Executors.newCachedThreadPool", TIME),
             Map.entry("java/lang/System.currentTimeMillis", TIME),
@@ -110,7 +112,9 @@ public final class OnVirtualTime implements InvocationInterceptor {
                 if (original == null) {
                     throw new ClassNotFoundException(name);
                 }
-                byte[] bytes = path.equals(TIME) ? original.readAllBytes() : redirectCalls(new ClassReader(original));
+                byte[] bytes = path.equals(TIME) || path.equals(LARGER_PULLS)
+                        ? original.readAllBytes()
+                        : redirectCalls(new ClassReader(original));
                 return defineClass(name, bytes, 0, bytes.length);
             } catch (IOException e) {
                 throw new ClassNotFoundException(name, e);

@@ -13,6 +13,7 @@ import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.OneEngineHandlers;
 import io.convoy.migration.execution.runner.RestoredRuns;
@@ -34,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -65,16 +67,27 @@ public final class SimulatedConvoy {
 
     /** Starts the run. */
     SimulatedConvoy(Beans beans, LongMoveWorld world, String window) {
+        this(
+                beans,
+                world,
+                window,
+                DRIFT_INTERVAL,
+                runs -> runs.start(world.cluster().name(), "all", 1, Digest.of("plan"), OPERATOR));
+    }
+
+    /** Starts the run as the caller decides. */
+    public SimulatedConvoy(
+            Beans beans, LongMoveWorld world, String window, Duration driftInterval, Consumer<RunService> start) {
         this.beans = beans;
         this.link = beans.get(ConvoyLink.class);
         this.tables = beans.get(InMemoryRun.class);
         this.window = beans.get(InMemoryProgram.class).admit(world, window);
         OneEngineHandlers.install(beans);
-        beans.get(RunService.class).start(world.cluster().name(), "all", 1, Digest.of("plan"), OPERATOR);
+        start.accept(beans.get(RunService.class));
         link.observeChanges(change -> pendingKill.ifPresent(this::dieInCall));
         link.onLostAnswer = () -> VirtualTime.after(SERVERS_LEASE_INTERVAL, this::checkLeases);
         VirtualTime.every(LEASE_INTERVAL, this::checkLeases);
-        VirtualTime.every(DRIFT_INTERVAL, this::checkDrift);
+        VirtualTime.every(driftInterval, this::checkDrift);
         world.observeOutages(() -> {
             VirtualTime.after(SERVERS_LEFTOVERS_INTERVAL, this::checkFreezeLeftovers);
             VirtualTime.after(SERVERS_OBSERVATION_INTERVAL, this::observeOutage);
@@ -88,6 +101,14 @@ public final class SimulatedConvoy {
 
     public RunId id() {
         return tables.current().id();
+    }
+
+    public Run run() {
+        return tables.current();
+    }
+
+    public Instant nextPollAt() {
+        return tables.nextPollAt;
     }
 
     public RunState state() {
@@ -107,7 +128,7 @@ public final class SimulatedConvoy {
     }
 
     /** Polls the run, and returns the attempt if its step was called and the outcome was stored. */
-    Optional<Attempt> poll() {
+    public Optional<Attempt> poll() {
         Position position = position();
         long epoch = tables.current().epoch();
         execute(() -> get(Runner.class).poll(new FiredTrigger(id(), "simulation")));
@@ -127,7 +148,7 @@ public final class SimulatedConvoy {
     }
 
     /** The server checks the network every ten seconds. The simulation does so at this gate, and until a fault found there has ended. */
-    void checkNetworkForPointOfNoReturn() {
+    public void checkNetworkForPointOfNoReturn() {
         if (position().currentSteps(GeneralStep.PointOfNoReturn.class).findAny().isPresent()
                 || !NetworkStatus.listConfirmed(get(NoteStore.class).open(id())).isEmpty()) {
             execute(this::checkNetwork);

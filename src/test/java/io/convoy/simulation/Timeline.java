@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -74,8 +74,8 @@ public final class Timeline {
         locals.put(type, value);
     }
 
-    public <T> T getLocal(Class<T> type) {
-        return type.cast(Objects.requireNonNull(locals.get(type)));
+    public <T> Optional<T> findLocal(Class<T> type) {
+        return Optional.ofNullable(locals.get(type)).map(type::cast);
     }
 
     public Instant now() {

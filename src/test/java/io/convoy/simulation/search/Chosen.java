@@ -34,7 +34,7 @@ public record Chosen(Map<String, String> values) {
         return new Chosen(values);
     }
 
-    static Chosen parse(String text) {
+    public static Chosen parse(String text) {
         return new Chosen(
                 Splitter.on(' ').omitEmptyStrings().withKeyValueSeparator('=').split(text));
     }

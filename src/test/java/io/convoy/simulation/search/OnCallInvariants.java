@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Compares what the person on call is told with the world. To save processor time, it does so once for each situation. */
-final class OnCallInvariants {
+public final class OnCallInvariants {
 
     private static final Duration FIRST_CHECK = Duration.ofSeconds(50);
     private static final Duration GRACE_TIME = Duration.ofMinutes(2);
@@ -40,19 +40,19 @@ final class OnCallInvariants {
     private boolean hasHadFault;
     private boolean isInspecting;
 
-    OnCallInvariants(World world, SimulatedConvoy convoy) {
+    public OnCallInvariants(World world, SimulatedConvoy convoy) {
         this.world = world;
         this.convoy = convoy;
         this.hasHadFault = world.hasBuiltInFault();
     }
 
-    void noticeFault() {
+    public void noticeFault() {
         hasHadFault = true;
         observe();
     }
 
     /** Is called after every poll. */
-    void observe() {
+    public void observe() {
         if (!(convoy.state() instanceof RunState.Active state)) {
             return;
         }

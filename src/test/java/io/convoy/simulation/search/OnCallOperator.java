@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * The person who looks after a run that makes no progress. This operator does what Convoy's message names and retries a
  * stopped run, but never overrides a step or accepts a loss, so no lost write is ever excused by a decision. Only a restored run may be abandoned.
  */
-final class OnCallOperator {
+public final class OnCallOperator {
 
     private static final Duration RESPONSE_TIME = Duration.ofMinutes(20);
     private static final int RETRIES_BEFORE_ABANDONING = 3;
@@ -32,18 +32,18 @@ final class OnCallOperator {
     private Instant attendedAt = VirtualTime.now();
     private int retriesAtStep;
 
-    OnCallOperator(SimulatedConvoy convoy, World world) {
+    public OnCallOperator(SimulatedConvoy convoy, World world) {
         this.convoy = convoy;
         this.world = world;
     }
 
-    void noticeProgress() {
+    public void noticeProgress() {
         attendedAt = VirtualTime.now();
         retriesAtStep = 0;
     }
 
     /** Returns what {@code convoy explain} would show. */
-    String readMessage() {
+    public String readMessage() {
         return convoy.state().reason()
                 + convoy.get(RunService.class)
                         .findRequest(
@@ -53,7 +53,7 @@ final class OnCallOperator {
     }
 
     /** Reads the run's message if it is time to, and returns whether it has called for an intervention. */
-    boolean attend() {
+    public boolean attend() {
         if (!convoy.isUp() || since(attendedAt).compareTo(RESPONSE_TIME) < 0) {
             return false;
         }

@@ -7,10 +7,11 @@ public record ResetRequest(String message) {
 
     /** Returns whether it asks to reset this kind of setting, such as {@code guardrails}, on a node or topic. */
     public boolean covers(String settings, String place) {
-        return Pattern.compile(
-                        "Check all nodes and topics for [^.]*%1$s|Reset the %1$s of ([\\w.-]+( [\\w.-]+)?, )*%2$s[, ]"
-                                .formatted(settings, Pattern.quote(place)))
-                .matcher(message)
-                .find();
+        return message.contains(settings)
+                && Pattern.compile(
+                                "Check all nodes and topics for [^.]*%1$s|Reset the %1$s of ([\\w.-]+( [\\w.-]+)?, )*%2$s[, ]"
+                                        .formatted(settings, Pattern.quote(place)))
+                        .matcher(message)
+                        .find();
     }
 }

@@ -1,11 +1,13 @@
 package io.convoy.simulation.search;
 
+import io.convoy.simulation.fleet.FleetCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,6 +37,10 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "Print the trace of this scenario instead of searching.")
     List<Path> replays = new ArrayList<>();
 
+    @CommandLine.ArgGroup(exclusive = false)
+    @Nullable
+    FleetCommand fleet;
+
     @Option(names = "--help", usageHelp = true, description = "Show this help.")
     boolean showsHelp;
 
@@ -49,6 +55,9 @@ public final class SimulateCommand implements Callable<Integer> {
         if (firstSeed < 0 || moves < 1) {
             throw new CommandLine.ParameterException(
                     new CommandLine(this), "--from must be at least 0, and --moves at least 1");
+        }
+        if (fleet != null) {
+            return fleet.run(firstSeed) ? 0 : 1;
         }
         boolean hasFailed = false;
         for (Path file : replays) {

@@ -67,8 +67,8 @@ final class Simulation {
         this.world = world;
         this.coverage = coverage;
         this.windows = WindowInvariants.of(options);
-        this.move =
-                new LongMove(world.beans(), world, windows.toProgramText(), options.duration(Scenario.ANSWER_DELAY));
+        this.move = new LongMove(
+                world.beans(), world, WindowInvariants.toProgramText(options), options.duration(Scenario.ANSWER_DELAY));
         this.convoy = move.convoy();
         this.convoyFaults = new ConvoyFaults(convoy);
         this.faults = Stream.concat(Stream.of(convoyFaults.list()), world.listFaults(convoy).stream())
@@ -76,7 +76,7 @@ final class Simulation {
         this.operator = new OnCallOperator(convoy, world);
         this.trace = convoy.get(Trace.class);
         this.onCall = new OnCallInvariants(world, convoy);
-        this.gates = new UnattendedGateInvariants(world, move);
+        this.gates = new UnattendedGateInvariants(world, convoy, move::hasAnsweredEarly);
         if (GateOptions.hasLongQuietTime(options)) {
             move.answerEarlyQuestions();
         }

@@ -14,7 +14,6 @@ import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.StepRole;
-import io.convoy.simulation.LongMove;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
@@ -26,30 +25,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Judges the gates that pass without a confirmation, and sends their answers late. */
-final class UnattendedGateInvariants {
+public final class UnattendedGateInvariants {
 
     private static final Duration TIME_TO_NOTICE = Duration.ofMinutes(2);
 
     private final World world;
-    private final LongMove move;
+    private final BooleanSupplier hasAnsweredEarly;
     private final SimulatedConvoy convoy;
     private final boolean isWaived;
     private final Map<Harm, Instant> harmedSince = new HashMap<>();
     private final Set<StepId> unanswered = new LinkedHashSet<>();
     private Optional<Instant> firstAskedAt = Optional.empty();
 
-    UnattendedGateInvariants(World world, LongMove move) {
+    public UnattendedGateInvariants(World world, SimulatedConvoy convoy, BooleanSupplier hasAnsweredEarly) {
         this.world = world;
-        this.move = move;
-        this.convoy = move.convoy();
+        this.hasAnsweredEarly = hasAnsweredEarly;
+        this.convoy = convoy;
         this.isWaived = GateWaits.of(world.cluster()).waivesPointOfNoReturn();
     }
 
     /** Is called after every poll that has stored an outcome. */
-    void observe(Position polled, Attempt attempt) {
-        if (isWaived || move.hasAnsweredEarly()) {
+    public void observe(Position polled, Attempt attempt) {
+        if (isWaived || hasAnsweredEarly.getAsBoolean()) {
             List<Harm> harms = world.listHarms().toList();
             harmedSince.keySet().retainAll(harms);
             harms.forEach(harm -> harmedSince.putIfAbsent(harm, VirtualTime.now()));
@@ -85,10 +85,10 @@ final class UnattendedGateInvariants {
     private void judgePassage() {
         convoy.get(Trace.class)
                 .record("the point of no return passes "
-                        + (move.hasAnsweredEarly() ? "by the early answer" : "by the waiver"));
+                        + (hasAnsweredEarly.getAsBoolean() ? "by the early answer" : "by the waiver"));
         harmedSince.forEach((harm, since) ->
                 require(VirtualTime.since(since).compareTo(TIME_TO_NOTICE) < 0, "open-condition", harm.description()));
-        if (!move.hasAnsweredEarly()) {
+        if (!hasAnsweredEarly.getAsBoolean()) {
             require(isWaived, "unconfirmed", "the target has no waiver");
             require(
                     VirtualTime.since(firstAskedAt.orElseThrow()).toDays() >= 1,

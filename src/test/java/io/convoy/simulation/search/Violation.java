@@ -8,7 +8,7 @@ public final class Violation extends AssertionError {
 
     private static final long serialVersionUID = 1;
 
-    final String symptom;
+    public final String symptom;
 
     Violation(String symptom, String detail) {
         super(symptom + ": " + detail);

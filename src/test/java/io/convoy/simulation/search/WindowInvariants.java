@@ -19,52 +19,55 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Defines a scenario's windows, and checks its copy window without the production's list of allowed steps. */
-final class WindowInvariants {
+public final class WindowInvariants {
 
     private static final int COPIES_FROM_HOUR = 6;
     private static final int COPIES_TO_HOUR = 18;
     private static final Pattern DISRUPTIVE_CALL = Pattern.compile(
             "(?i)^(decommission|electLeaders|alterPartitionReassignments|unregisterBroker|DROP |TRUNCATE )");
 
-    private final boolean hasNights;
-    private final boolean hasCopyWindow;
+    private final Predicate<Instant> allowsOnlyCopies;
 
     /** The runner would catch a violation that is thrown inside a call. */
     private Optional<String> disruptiveCall = Optional.empty();
 
-    private WindowInvariants(boolean hasNights, boolean hasCopyWindow) {
-        this.hasNights = hasNights;
-        this.hasCopyWindow = hasCopyWindow;
+    public WindowInvariants(Predicate<Instant> allowsOnlyCopies) {
+        this.allowsOnlyCopies = allowsOnlyCopies;
     }
 
     static WindowInvariants of(Chosen options) {
-        boolean hasNights = options.is(Scenario.WINDOW, "nights");
-        return new WindowInvariants(hasNights, hasNights && options.is(Scenario.COPY_WINDOW, "days"));
+        return new WindowInvariants(time -> {
+            int hour = time.atOffset(ZoneOffset.UTC).getHour();
+            return hasCopyWindow(options) && hour >= COPIES_FROM_HOUR && hour < COPIES_TO_HOUR;
+        });
     }
 
-    String toProgramText() {
+    private static boolean hasCopyWindow(Chosen options) {
+        return options.is(Scenario.WINDOW, "nights") && options.is(Scenario.COPY_WINDOW, "days");
+    }
+
+    static String toProgramText(Chosen options) {
         String copies = ", {name: days, work: copy, from: '%02d:00', to: '%02d:00'}"
                 .formatted(COPIES_FROM_HOUR, COPIES_TO_HOUR);
-        return (hasNights ? LongMove.NIGHTLY : LongMove.ALWAYS) + (hasCopyWindow ? copies : "");
+        return (options.is(Scenario.WINDOW, "nights") ? LongMove.NIGHTLY : LongMove.ALWAYS)
+                + (hasCopyWindow(options) ? copies : "");
     }
 
-    void recordChange(String change) {
-        if (hasCopyWindow && DISRUPTIVE_CALL.matcher(change).find()) {
+    public void recordChange(String change) {
+        if (DISRUPTIVE_CALL.matcher(change).find()) {
             disruptiveCall = Optional.of(change);
         }
     }
 
     /** Rollbacks need no window, and work in flight winds down with the reason in the run's conditions. */
-    void checkPoll(SimulatedConvoy convoy, Position position, Instant polledAt, Optional<Attempt> attempt) {
+    public void checkPoll(SimulatedConvoy convoy, Position position, Instant polledAt, Optional<Attempt> attempt) {
         Optional<String> call = disruptiveCall;
         disruptiveCall = Optional.empty();
-        int hour = polledAt.atOffset(ZoneOffset.UTC).getHour();
-        if (!hasCopyWindow
-                || hour < COPIES_FROM_HOUR
-                || hour >= COPIES_TO_HOUR
+        if (!allowsOnlyCopies.test(polledAt)
                 || position.direction() == RunState.Direction.BACK
                 || ClientDowntime.findAt(position.plan().steps(), position.step())
                         .filter(downtime -> downtime.stop() < position.step()

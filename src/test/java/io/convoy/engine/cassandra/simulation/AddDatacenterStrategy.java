@@ -162,7 +162,7 @@ public final class AddDatacenterStrategy implements Strategy {
         return options.number(REPLICAS) > 3 ? 6 : options.number(nodes);
     }
 
-    private static Cluster createEntry(Chosen options) {
+    static Cluster createEntry(Chosen options) {
         int datacenters = options.number(DATACENTERS);
         return InventorySnippets.readCluster(ENTRY.formatted(
                         options.text(VERSION),

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** A cluster with its clients, its job that drops tables, and its invariants. {@link FaultyCassandraWorld} adds the faults. */
 class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
@@ -80,7 +81,7 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
         simulated.version = cluster.profile().version();
         createOldDatacenters(shape);
         data.load(simulated);
-        canUpdateSeeds = seed % 5 == 0;
+        canUpdateSeeds = canUpdateSeeds(seed);
         Provisioner provisioner = new SimulatedProvisioner(simulated, canUpdateSeeds);
         beans.putPerProcess(
                 CassandraConnections.class,
@@ -150,6 +151,15 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                         && finding.message().contains(keyspace));
     }
 
+    boolean canUpdateSeeds(long seed) {
+        return seed % 5 == 0;
+    }
+
+    /** Returns the tokens of the old node that has this index in its datacenter. */
+    LongStream drawTokens(ClusterShape shape, int node) {
+        return ring.random.longs(shape.tokens());
+    }
+
     private void createOldDatacenters(ClusterShape shape) {
         for (Datacenter datacenter : cluster.datacenters()) {
             datacenter
@@ -158,8 +168,9 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                             node.address().orElseGet(simulated.membership::allocateAddress),
                             datacenter.name(),
                             node.rack(),
-                            ring.random
-                                    .longs(shape.tokens())
+                            drawTokens(
+                                            shape,
+                                            ring.listMembers(datacenter.name()).size())
                                     .mapToObj(Long::toString)
                                     .toList()));
             simulated.clients.start(datacenter.name(), datacenter.name());

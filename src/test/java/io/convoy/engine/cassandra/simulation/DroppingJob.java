@@ -28,6 +28,7 @@ final class DroppingJob {
     private static final String PURPOSE = "rotate";
     private static final Duration RETRY_DELAY = Duration.ofMinutes(15);
 
+    int slowdown = 1;
     int drops;
     Duration longestWait = Duration.ZERO;
     List<String> refusalsOfLongestWait = List.of();
@@ -65,7 +66,7 @@ final class DroppingJob {
     private void scheduleNextRun() {
         refusals.clear();
         VirtualTime.after(
-                RETRY_DELAY.multipliedBy(8L + simulated.ring.random.nextInt(5)),
+                RETRY_DELAY.multipliedBy(slowdown * (8L + simulated.ring.random.nextInt(5))),
                 () -> ask(Duration.ZERO, this::scheduleNextRun));
     }
 

@@ -16,6 +16,7 @@ import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The world in which the simulator searches moves to a new datacenter. */
-final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
+class FaultyCassandraWorld extends BusyCassandraWorld implements World {
 
     private static final Choice STRAY_KIND = Choice.of("kind", "busy", "idle", "crashing");
 
@@ -49,6 +50,9 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
 
     private static final Duration WRITE_INTERVAL = Duration.ofMinutes(3);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(20);
+
+    /** Makes the writes of sample rows, the compactions and the job rarer. */
+    int slowdown = 1;
 
     /** The person who returns the clients of a cancelled downtime also reads its cause. */
     private Runnable beforeAnswer = () -> {};
@@ -82,12 +86,15 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
                                 .get(convoy.position().step())
                                 .id())
                 .ifPresent(cancelled -> followRemedy(cancelled.reason(), convoy));
+        job.slowdown = slowdown;
         job.begin(convoy::isUp);
         downtime = Optional.of(new DowntimeInvariant(simulated, convoy));
         dataInvariants.mayTruncatedRowsBeBack =
                 (keyspace, datacenter) -> warnsOfTruncatedRows(convoy.position(), keyspace, datacenter);
-        simulated.clients.keepWriting(WRITE_INTERVAL);
-        VirtualTime.every(COMPACTION_INTERVAL, () -> simulated.rows.compact(life.pick(simulated.ring.members)));
+        simulated.clients.keepWriting(WRITE_INTERVAL.multipliedBy(slowdown));
+        VirtualTime.every(
+                COMPACTION_INTERVAL.multipliedBy(slowdown),
+                () -> simulated.rows.compact(life.pick(simulated.ring.members)));
     }
 
     @Override
@@ -191,7 +198,9 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
         return Stream.concat(
                 replicas.stream()
                         .filter(server -> !server.isUp
-                                || replicas.stream().anyMatch(peer -> peer.isUp && !servers.canReach(peer, server)))
+                                || (!servers.partitionedSince.equals(Instant.MAX)
+                                        && replicas.stream()
+                                                .anyMatch(peer -> peer.isUp && !servers.canReach(peer, server))))
                         .map(server -> Harm.toServers(server + " is down or cut off")),
                 simulated.clients.listApplications().stream()
                         .filter(application -> !application.isRunning)

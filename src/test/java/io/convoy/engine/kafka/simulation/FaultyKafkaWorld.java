@@ -35,17 +35,18 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** A small shared cluster with records, clients, faults and invariants, for the simulator's search. */
-final class FaultyKafkaWorld implements World {
-
-    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofMinutes(5);
+class FaultyKafkaWorld implements World {
 
     /** Convoy samples clients for this long after a change, and would misjudge them if polls were left out. */
     private static final Duration TRIAL_TIME = Duration.ofSeconds(50);
 
+    final VirtualKafka kafka;
+    Duration housekeepingInterval = Duration.ofMinutes(5);
+
     private final Beans beans = LongMove.createBeans("io.convoy.engine.kafka");
     private final SharedClusterShape shape;
     private final Random random;
-    private final VirtualKafka kafka;
+
     private final RandomClients clients;
     private final TopicOwners owners;
     private final VirtualMachines machines;
@@ -63,6 +64,10 @@ final class FaultyKafkaWorld implements World {
     private final Map<RandomClient, Integer> restartsBeforeCutover = new HashMap<>();
 
     FaultyKafkaWorld(SharedClusterShape shape, long seed) {
+        this(shape, shape.createEntry(), seed);
+    }
+
+    FaultyKafkaWorld(SharedClusterShape shape, Cluster cluster, long seed) {
         this.shape = shape;
         random = new Random(new SplittableRandom(seed).nextLong());
         kafka = new VirtualKafka(random);
@@ -80,7 +85,7 @@ final class FaultyKafkaWorld implements World {
         clientList = new ClientListInvariant(kafka, clients);
         finalState = new FinalState(kafka, owners);
         new VirtualAdmin(kafka, clients, link).install(beans, machines);
-        cluster = shape.createEntry();
+        this.cluster = cluster;
         plan = ((Planner) beans.get(beans.findType("SharedClusterPlanner"))).createPlan("simulation", cluster);
         if (plan.isBlocked()) {
             throw new AssertionError("The plan for " + shape + " is blocked: " + plan.findings());
@@ -106,8 +111,8 @@ final class FaultyKafkaWorld implements World {
     public void begin(SimulatedConvoy convoy) {
         beans.get(ConvoyLink.class).observeChanges(change -> changedAt = VirtualTime.now());
         VirtualTime.after(
-                Duration.ofSeconds(random.nextLong(HOUSEKEEPING_INTERVAL.toSeconds())),
-                () -> VirtualTime.every(HOUSEKEEPING_INTERVAL, this::keepHouse));
+                Duration.ofSeconds(random.nextLong(housekeepingInterval.toSeconds())),
+                () -> VirtualTime.every(housekeepingInterval, this::keepHouse));
         VirtualTime.every(Duration.ofHours(6), owners::applyRetention);
     }
 

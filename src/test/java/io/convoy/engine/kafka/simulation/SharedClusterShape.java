@@ -66,6 +66,9 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
     private static final Choice METADATA_REQUESTS = Choice.of("metadata-requests", "bootstrap", "any-broker");
     private static final Choice LEADER_REBALANCE = Choice.of("leader-rebalance", false, true);
 
+    /** Plans expect the default buffer to slow copies down, which is not simulated. A fleet, whose times count, has {@code auto}. */
+    private static final Choice SEND_BUFFER = Choice.of("send-buffer", "default");
+
     private static final String ENTRY = """
             kind: kafka
             version: %s
@@ -238,6 +241,9 @@ record SharedClusterShape(boolean usesZooKeeper, Chosen options) {
                 "listeners", "PLAINTEXT://" + host + ":9092" + (isController ? ",CONTROLLER://" + host + ":9093" : ""));
         settings.put(VirtualKafka.MIN_IN_SYNC, String.valueOf(VirtualKafka.DEFAULT_MIN_IN_SYNC));
         settings.put("auto.leader.rebalance.enable", options.text(LEADER_REBALANCE));
+        if (options.is(SEND_BUFFER, "auto")) {
+            settings.put("socket.send.buffer.bytes", "-1");
+        }
         if (options.is(RACKS, "yes")) {
             settings.put("broker.rack", "old-r" + id % RACK_COUNT);
         }

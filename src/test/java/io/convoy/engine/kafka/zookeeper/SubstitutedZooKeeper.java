@@ -42,7 +42,8 @@ public final class SubstitutedZooKeeper {
             @Override
             public InputStream getInputStream() throws IOException {
                 return new ByteArrayInputStream(Timeline.current()
-                        .getLocal(Servers.class)
+                        .findLocal(Servers.class)
+                        .orElseThrow()
                         .answerCommand(server.host(), command.toString(StandardCharsets.US_ASCII))
                         .getBytes(StandardCharsets.US_ASCII));
             }
@@ -52,7 +53,8 @@ public final class SubstitutedZooKeeper {
     static ZooKeeper connect(
             ZooKeeperAccess access, List<Endpoint> endpoints, ZooKeeperSession.ClientFactory<?> factory) {
         return endpoints.stream()
-                .flatMap(endpoint -> Timeline.current().getLocal(Servers.class).openSession(endpoint.host()).stream())
+                .flatMap(endpoint ->
+                        Timeline.current().findLocal(Servers.class).orElseThrow().openSession(endpoint.host()).stream())
                 .findFirst()
                 .orElseThrow(() -> new UnreachableKafkaException(
                         "ZooKeeper at " + endpoints + " does not serve clients at the moment"));
