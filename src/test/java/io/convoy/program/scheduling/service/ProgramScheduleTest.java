@@ -61,7 +61,7 @@ class ProgramScheduleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2023-03-01T00:00:00Z", "2023-06-14T09:00:00Z", "2023-09-03T17:00:00Z"})
+    @ValueSource(strings = {"2023-03-01T00:00:00Z", "2023-06-14T09:00:00Z", "2023-07-16T17:00:00Z"})
     void theDatesOfTheSampleFleetAreInOrder(Instant now) {
         ProgramSchedule schedule = MidwayTimeline.snapshotAt(now).schedule();
 
