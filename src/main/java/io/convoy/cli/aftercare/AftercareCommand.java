@@ -51,6 +51,13 @@ public final class AftercareCommand implements Callable<Integer> {
     @Nullable
     String item;
 
+    @Option(
+            names = {"-l", "--select"},
+            paramLabel = "SELECTOR",
+            description = "Start or confirm ITEM in these clusters, instead of CLUSTER.")
+    @Nullable
+    String select;
+
     @Option(names = "--start", description = "Start, resume or repeat the item's check.")
     boolean starts;
 
@@ -92,6 +99,9 @@ public final class AftercareCommand implements Callable<Integer> {
             throw session.usageError(
                     "Give only one of --start, --pause, --confirm, --waive, --reopen and --owner or --due");
         }
+        if (select != null) {
+            return actOnSelection(select);
+        }
         if (cluster != null && item != null) {
             AftercareClient client = new AftercareClient(session, cluster, item);
             return client.report(act(client), waits);
@@ -105,6 +115,32 @@ public final class AftercareCommand implements Callable<Integer> {
             printCluster(session.client().get(AftercareClient.pathOf(cluster)));
         }
         return 0;
+    }
+
+    private int actOnSelection(String selector) {
+        // With a selector, the only parameter is the item.
+        String id = cluster;
+        if (id == null || item != null || waits || (!starts && evidence == null)) {
+            throw session.usageError(
+                    "With --select, give only the item and --start or --confirm, as in: convoy aftercare -l wave=pilots backup --start");
+        }
+        JsonNode results = session.client()
+                .post(
+                        "/aftercare/" + UrlText.encode(id) + (starts ? "/start" : "/confirm"),
+                        evidence == null
+                                ? Map.of("select", selector)
+                                : Map.of("select", selector, "evidence", evidence))
+                .path("items");
+        if (results.isEmpty()) {
+            throw new IllegalStateException(
+                    "'" + selector + "' selects no cluster of yours in which the item " + id + " is open");
+        }
+        session.printList(
+                results,
+                Stream.of("cluster", "state", "refusal")
+                        .map(name -> Column.fromPointer(name, "/" + name))
+                        .toList());
+        return results.findValues("refusal").stream().anyMatch(JsonNode::isTextual) ? 1 : 0;
     }
 
     private JsonNode act(AftercareClient client) {

@@ -17,6 +17,9 @@ public interface ItemContext {
     /** Returns the item's due date in UTC, which an operator can change. */
     LocalDate due();
 
+    /** Returns whether the cluster has an item with this id that is neither done nor waived. */
+    boolean isUnsettled(String itemId);
+
     /**
      * Returns why the check must not put load on the cluster now: a hold, a closed window, a change freeze or another
      * run. A check that only reads can ignore it.

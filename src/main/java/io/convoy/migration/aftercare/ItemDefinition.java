@@ -14,7 +14,7 @@ public record ItemDefinition(String id, String title, String instructions, Durat
 
     /** How the work on an item begins. */
     public enum Start {
-        /** The check only reads, so Convoy polls it at once. */
+        /** The check only reads, or the approved plan allows its work, so Convoy polls it at once. */
         AUTOMATIC,
         /** The check puts load on the cluster or runs a program, so an operator starts it. */
         ON_REQUEST,

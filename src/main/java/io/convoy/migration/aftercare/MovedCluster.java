@@ -5,6 +5,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepTrait;
@@ -30,6 +31,11 @@ public record MovedCluster(Run run, ChangePlan plan, Cluster before, Cluster aft
     public boolean isSimulated() {
 
         return plan.strategy().equals(SimulatedClusters.STRATEGY);
+    }
+
+    /** Returns whether the approved target lets aftercare start its own work. A further target has no say in that. */
+    public boolean isUnattended() {
+        return !isSimulated() && !before.equals(after) && GateWaits.of(before).waivesPointOfNoReturn();
     }
 
     /** Returns whether the run has left the old cluster running. */

@@ -154,6 +154,14 @@ class AftercarePoller {
         }
 
         @Override
+        public boolean isUnsettled(String itemId) {
+            return QuarkusTransaction.requiringNew()
+                    .call(() -> store.find(new StoredItem.Key(item.key().run(), itemId)))
+                    .filter(other -> !other.state().isSettled())
+                    .isPresent();
+        }
+
+        @Override
         public LocalDate due() {
             return item.due();
         }

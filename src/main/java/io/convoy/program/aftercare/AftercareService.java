@@ -115,7 +115,11 @@ public class AftercareService {
 
     /** Records that the item was done or verified outside Convoy. */
     public ClusterAftercare confirm(ClusterName cluster, String id, @Nullable String evidence, Actor actor) {
-        String text = requireText("evidence", evidence, "Give the evidence that the item is done, such as a ticket");
+        String text = requireEvidence(evidence);
+        // A script must not fail because Convoy has seen the result first.
+        if (lockItem(cluster, id).decidedBy().equals(Optional.of(Actor.CONVOY.name()))) {
+            return get(cluster);
+        }
         return settle(lockUnsettledItem(cluster, id), AftercareState.DONE, "evidence", text, actor);
     }
 
@@ -191,6 +195,10 @@ public class AftercareService {
             // The refusal below explains the format.
         }
         throw Refusal.invalidAt("/due", Quoted.of(text) + " is not a due date: write one such as 2027-03-31");
+    }
+
+    public static String requireEvidence(@Nullable String evidence) {
+        return requireText("evidence", evidence, "Give the evidence that the item is done, such as a ticket");
     }
 
     private static String requireText(String field, @Nullable String text, String advice) {

@@ -42,7 +42,7 @@ class BackupCheck extends ProgramCheck {
                         "Backup and restore",
                         "Point the backups at the new nodes, then start this item to take a backup and restore it.",
                         dueAfter,
-                        ItemDefinition.Start.ON_REQUEST))
+                        chooseStart(cluster)))
                 : List.of();
     }
 }

@@ -15,6 +15,7 @@ import io.convoy.migration.aftercare.MovedCluster;
 import io.convoy.migration.aftercare.OldDataDeleter;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.plan.model.StepTrait;
+import io.convoy.migration.provision.ProvisionerSelector;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -33,6 +34,7 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
     private static final Duration DUE_AFTER = Duration.ofDays(30);
     private static final Optional<Duration> INTERVAL = Optional.of(Duration.ofHours(6));
     private static final int MAX_LISTED_NODES = 12;
+    private static final String VOLUMES = "volumes";
 
     /** Matches the resolver's messages for a name that does not exist, as opposed to a lookup that has failed. */
     private static final Pattern NO_SUCH_NAME =
@@ -41,6 +43,12 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
     /** Looks up the addresses of a host name. */
     interface Resolver {
         InetAddress[] resolve(String name) throws UnknownHostException;
+    }
+
+    private final ProvisionerSelector provisioners;
+
+    InfrastructureLeftoversCheck(ProvisionerSelector provisioners) {
+        this.provisioners = provisioners;
     }
 
     @Override
@@ -58,13 +66,15 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                     cluster.findKeepOldData().isPresent() ? "Finish the item " + OldDataDeleter.ITEM + " first. " : "";
             Duration dueAfter = DUE_AFTER.plus(cluster.findKeepOldData().orElse(Duration.ZERO));
             items.add(new ItemDefinition(
-                    "volumes",
+                    VOLUMES,
                     "Release of the old machines and volumes",
                     precondition
                             + "Check at your provider that no machine, volume or snapshot of these nodes is still billed: "
                             + describe(nodes.retired()) + ".",
                     dueAfter,
-                    ItemDefinition.Start.MANUAL));
+                    new OldMachines(provisioners, cluster).areObservable()
+                            ? ItemDefinition.Start.AUTOMATIC
+                            : ItemDefinition.Start.MANUAL));
 
             items.add(new ItemDefinition(
                     "dns-names",
@@ -100,6 +110,9 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
     @Override
     public CheckResult poll(ItemContext context) {
         MovedCluster cluster = context.cluster();
+        if (context.itemId().equals(VOLUMES)) {
+            return new OldMachines(provisioners, cluster).check(context);
+        }
         Stream<String> currentHosts = listHosts(cluster.after().datacenters(), cluster);
         Stream<String> contactAddresses = listContactHosts(cluster.after())
                 .filter(host -> !isHostName(host) || ExistingTarget.isTenant(cluster.after()));

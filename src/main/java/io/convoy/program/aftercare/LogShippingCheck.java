@@ -41,7 +41,7 @@ class LogShippingCheck extends ProgramCheck {
                         "Log and audit-log shipping",
                         "Ship the logs and audit logs of the new nodes, then start this item to check that they arrive.",
                         dueAfter,
-                        ItemDefinition.Start.ON_REQUEST))
+                        chooseStart(cluster)))
                 : List.of();
     }
 }

@@ -7,6 +7,8 @@ import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.aftercare.AftercareCheck;
 import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.ItemContext;
+import io.convoy.migration.aftercare.ItemDefinition;
+import io.convoy.migration.aftercare.MovedCluster;
 import io.convoy.migration.aftercare.PollSupersededException;
 import io.quarkus.runtime.ShutdownEvent;
 import jakarta.enterprise.event.Observes;
@@ -54,6 +56,12 @@ abstract class ProgramCheck implements AftercareCheck {
     boolean selectsProgram(Cluster cluster) {
         return cluster.labels().containsKey(subject + "-check")
                 || (!ExistingTarget.isTenant(cluster) && findProgram(cluster).isPresent());
+    }
+
+    ItemDefinition.Start chooseStart(MovedCluster cluster) {
+        return cluster.isUnattended() && selectsProgram(cluster.after())
+                ? ItemDefinition.Start.AUTOMATIC
+                : ItemDefinition.Start.ON_REQUEST;
     }
 
     @Override

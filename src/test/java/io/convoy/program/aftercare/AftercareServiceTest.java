@@ -137,6 +137,38 @@ class AftercareServiceTest {
     }
 
     @Test
+    void aSelectionActsOnlyOnThePermittedClustersWhoseItemIsOpen() {
+        aftercare.get(cluster);
+        String select = "name=unmoved, " + cluster;
+        String operator = createToken("olga", "operator");
+        postSelection(createToken("neighbour", "operator@tenant:other"), "repair/start", Map.of("select", select))
+                .statusCode(200)
+                .body("items.size()", equalTo(0));
+        postSelection(operator, "repair/start", Map.of()).statusCode(422);
+        postSelection(operator, "chore/confirm", Map.of("select", select)).statusCode(422);
+        postSelection(operator, "chore/start", Map.of("select", select))
+                .body("items[0].refusal", containsString("cannot check"));
+        postSelection(operator, "repair/start", Map.of("select", select)).body("items.state", contains("RUNNING"));
+
+        assertThat(given().queryParams("item", "chore", "select", "")
+                        .get("/ui/aftercare")
+                        .asString())
+                .contains("Confirm chore in these clusters")
+                .doesNotContain("Start chore");
+        given().header("Sec-Fetch-Site", "same-origin")
+                .formParams("select", select, "evidence", "OPS-2")
+                .post("/ui/aftercare/chore/confirm");
+        assertThat(aftercare.get(cluster).findItem("chore").orElseThrow().detail())
+                .isEqualTo("OPS-2");
+        postSelection(operator, "chore/confirm", Map.of("select", select, "evidence", "again"))
+                .body("items.size()", equalTo(0));
+
+        poll(context -> new CheckResult.Done("The chore is open: " + context.isUnsettled("chore"), List.of()));
+        post("repair/confirm", Map.of("evidence", "late")).statusCode(200);
+        assertThat(item().detail()).isEqualTo("The chore is open: false");
+    }
+
+    @Test
     void overdueAndFailedItemsAppearInTodayForTheirTenantOnly() {
         ProgramCalls.putProgram("waves: [{name: ours, clusters: [" + cluster + "]}, {name: theirs, clusters: "
                         + fleet.importClusters(1, Duration.ofHours(1)) + "}]")
@@ -310,6 +342,9 @@ class AftercareServiceTest {
                 .then()
                 .statusCode(200);
         String approver = createToken("ann", "administrator");
+        aftercare.get(cluster);
+        postSelection(approver, "repair/confirm", Map.of("select", "name=" + cluster, "evidence", "alone"))
+                .body("items.state", contains("OPEN"));
 
         for (String action : List.of("repair/waive", "repair/confirm")) {
             withToken(approver)
@@ -362,6 +397,14 @@ class AftercareServiceTest {
         return given().contentType("application/json")
                 .body(body)
                 .put("/api/v1/clusters/" + cluster + "/aftercare/repair/assignment")
+                .then();
+    }
+
+    private static ValidatableResponse postSelection(String token, String path, Map<String, String> body) {
+        return withToken(token)
+                .contentType("application/json")
+                .body(body)
+                .post("/api/v1/aftercare/" + path)
                 .then();
     }
 }

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The context of an item without a database. Its memory passes through JSON, as the stored one does. */
@@ -46,6 +47,8 @@ public final class InMemoryItemContext implements ItemContext {
     private Runnable reportListener = () -> {};
 
     private LocalDate due = LocalDate.EPOCH;
+    private String id = "item";
+    private Set<String> unsettled = Set.of();
 
     public InMemoryItemContext(Cluster after) {
         this(RunId.random(), after, after, List.of());
@@ -101,7 +104,19 @@ public final class InMemoryItemContext implements ItemContext {
 
     @Override
     public String itemId() {
-        return "item";
+        return id;
+    }
+
+    /** Chooses the item to poll, and the others that are still open. */
+    public InMemoryItemContext select(String itemId, String... others) {
+        id = itemId;
+        unsettled = Set.of(others);
+        return this;
+    }
+
+    @Override
+    public boolean isUnsettled(String itemId) {
+        return unsettled.contains(itemId);
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.provision.ProvisionerSelector;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -76,7 +77,7 @@ class InfrastructureLeftoversCheckTest {
                 List.of(new PlannedNode("old", "r1", Optional.of("127.0.1.1"), Optional.empty(), Optional.empty())));
         MovedCluster moved = new InMemoryItemContext(RunId.random(), before, sample, List.of(retirement)).cluster();
 
-        assertThat(new InfrastructureLeftoversCheck().defineItems(moved).toString())
+        assertThat(createCheck().defineItems(moved).toString())
                 .contains("old.example", "lost.example")
                 .doesNotContain("stays.example", "alias.example");
     }
@@ -90,8 +91,7 @@ class InfrastructureLeftoversCheckTest {
         ChangePlan plan =
                 moved.plan().withFacts(List.of(new Fact(SourcePart.TOPICS_FACT, "shop.*", Fact.Weight.BINDING)));
 
-        assertThat(new InfrastructureLeftoversCheck()
-                        .defineItems(new MovedCluster(moved.run(), plan, retargeted, retargeted)))
+        assertThat(createCheck().defineItems(new MovedCluster(moved.run(), plan, retargeted, retargeted)))
                 .singleElement()
                 .asString()
                 .contains("shop.*")
@@ -106,5 +106,11 @@ class InfrastructureLeftoversCheckTest {
                 new NamedNodes(Stream.of(hosts)
                         .map(host -> new Node(host.replace(".example", ""), Optional.of(host), "r1", Optional.empty()))
                         .toList()));
+    }
+
+    static InfrastructureLeftoversCheck createCheck() {
+        return new InfrastructureLeftoversCheck(new ProvisionerSelector(() -> {
+            throw new IllegalStateException("The server has no provisioner");
+        }));
     }
 }

@@ -2,6 +2,7 @@ package io.convoy.program.aftercare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.Stubs;
 import io.convoy.common.base.RunId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.CountedNodes;
@@ -16,6 +17,9 @@ import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.provision.ProvisionState;
+import io.convoy.migration.provision.Provisioner;
+import io.convoy.migration.provision.ProvisionerSelector;
 import io.convoy.program.cost.prices.Amount;
 import io.convoy.program.cost.prices.Catalogue;
 import io.convoy.program.cost.prices.Location;
@@ -100,10 +104,32 @@ class OldDataCheckTest {
 
     @Test
     void theOldMachinesAndTheirNamesAreReleasedOnlyAfterTheData() {
-        assertThat(new InfrastructureLeftoversCheck()
+        assertThat(InfrastructureLeftoversCheckTest.createCheck()
                         .defineItems(createContext(createCluster("i3.2xlarge")).cluster()))
                 .hasSize(2)
                 .allSatisfy(item -> assertThat(item.instructions()).contains(OldDataDeleter.ITEM));
+    }
+
+    @Test
+    void theProvisionersAbsentClosesTheVolumesOnceTheDataIsReleased() {
+        InMemoryItemContext context = createContext(createCluster("i3.2xlarge"));
+        InfrastructureLeftoversCheck gone = createLeftoversCheck(new ProvisionState.Absent(), false);
+
+        assertThat(gone.poll(context.select("volumes", OldDataDeleter.ITEM))).isInstanceOf(CheckResult.Open.class);
+        assertThat(gone.poll(context.select("volumes"))).isInstanceOf(CheckResult.Done.class);
+        assertThat(createLeftoversCheck(new ProvisionState.Failed("timeout"), false)
+                        .poll(context))
+                .isInstanceOf(CheckResult.Open.class);
+        assertThat(createLeftoversCheck(new ProvisionState.Absent(), true)
+                        .defineItems(context.cluster())
+                        .get(0)
+                        .start())
+                .isEqualTo(ItemDefinition.Start.MANUAL);
+    }
+
+    private static InfrastructureLeftoversCheck createLeftoversCheck(ProvisionState state, boolean probesOnlyPorts) {
+        return new InfrastructureLeftoversCheck(new ProvisionerSelector(() -> Stubs.create(
+                Provisioner.class, (method, arguments) -> method.equals("readState") ? state : probesOnlyPorts)));
     }
 
     private static InMemoryItemContext createContext(Cluster before) {

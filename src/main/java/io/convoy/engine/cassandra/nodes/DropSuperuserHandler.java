@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.model.Cql;
 import io.convoy.engine.cassandra.model.Login;
 import io.convoy.engine.cassandra.ring.Roles;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -25,14 +26,18 @@ final class DropSuperuserHandler implements StatelessHandler<DropSuperuser> {
     }
 
     @Override
-    @NeedsNoProof("It changes only the role that the plan names.")
     public Outcome advance(DropSuperuser step, StepContext context) {
-        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        return dropRole(step, context.cluster());
+    }
+
+    @NeedsNoProof("It changes only the role that the plan names.")
+    Outcome dropRole(DropSuperuser step, Cluster cluster) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
         CqlNode node = clusterConnections.connectToAnyNode();
         if (Roles.read(node).find(step.role()).isEmpty()) {
             return Outcome.done("There is no role " + step.role());
         }
-        Optional<Login> customerLogin = connections.logins().findCustomerLogin(context.cluster());
+        Optional<Login> customerLogin = connections.logins().findCustomerLogin(cluster);
         if (customerLogin.isEmpty()) {
             return Outcome.giveUp("Only the role " + step.role() + " itself is known to Convoy for logins, and a role"
                     + " cannot drop itself. Set access.credentials in the inventory");

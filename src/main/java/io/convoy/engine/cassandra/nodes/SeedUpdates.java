@@ -26,9 +26,9 @@ import java.util.Optional;
 record SeedUpdates(SeedUpdater updater, StepContext context) {
 
     private static final NoteKey<Update> KEY = new NoteKey<>("seed-update", Update.class);
-    private static final int NODES_AT_ONCE = 8;
+    static final int NODES_AT_ONCE = 8;
     private static final Duration RETRY_TIME = Duration.ofMinutes(1);
-    private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
+    static final Duration TIME_LIMIT = Duration.ofMinutes(10);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** The update of one node. After it has ended, the node is left to the operator. */

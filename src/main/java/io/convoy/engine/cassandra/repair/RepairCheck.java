@@ -57,12 +57,13 @@ class RepairCheck implements AftercareCheck {
                 ? List.of(new ItemDefinition(
                         name(),
                         "Full repair",
-                        "Start the repair. It runs in the program's windows, and rests when clients are slow."
+                        (cluster.isUnattended() ? "Convoy starts" : "Start")
+                                + " the repair. It runs in the program's windows, and rests when clients are slow."
                                 + RepairScope.describeChoice(cluster)
                                         .map(text -> " " + text + ".")
                                         .orElse(""),
                         settings.repairDueAfter(),
-                        ItemDefinition.Start.ON_REQUEST))
+                        cluster.isUnattended() ? ItemDefinition.Start.AUTOMATIC : ItemDefinition.Start.ON_REQUEST))
                 : List.of();
     }
 
