@@ -312,6 +312,12 @@ class AftercareServiceTest {
         assertThat(failed.out()).contains("FAILED", "3 rows differ", "  shop.orders");
         assertThat(CliRunner.run("repair", name, "--start").out()).contains("repair: RUNNING");
         assertThat(CliRunner.run("repair", name, "--pause").out()).contains("repair: PAUSED");
+        assertThat(CliRunner.run("aftercare", "-l", "name=" + name, "chore", "--start")
+                        .exitCode())
+                .isOne();
+        assertThat(CliRunner.run("aftercare", "-l", "name=" + name, "chore", "--confirm", "OPS-3")
+                        .out())
+                .containsPattern(name + " +DONE");
 
         given().redirects()
                 .follow(false)

@@ -62,14 +62,17 @@ public final class SimulatedConnections extends CassandraConnections {
 
     @Override
     public ClusterConnections forCluster(Cluster cluster) {
-        return byEntry.computeIfAbsent(
-                cluster,
-                entry -> new ClusterConnections(
-                        entry,
-                        this::openCql,
-                        (address, jmx) -> openJmx(address, isNew -> jmx.equals(entry.findJmx(isNew))),
-                        () -> platforms.listEndpoints(entry),
-                        () -> storedMembers.apply(entry.name())));
+        return byEntry.computeIfAbsent(cluster, this::openForDiscovery);
+    }
+
+    @Override
+    public ClusterConnections openForDiscovery(Cluster entry) {
+        return new ClusterConnections(
+                entry,
+                this::openCql,
+                (address, jmx) -> openJmx(address, isNew -> jmx.equals(entry.findJmx(isNew))),
+                () -> platforms.listEndpoints(entry),
+                () -> storedMembers.apply(entry.name()));
     }
 
     @Override

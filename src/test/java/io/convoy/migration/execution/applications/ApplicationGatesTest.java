@@ -12,6 +12,7 @@ import io.convoy.migration.execution.applications.ApplicationProbe.Verdict.Resul
 import io.convoy.migration.execution.applications.ApplicationStatus.State;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.ClientArrival;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
@@ -242,6 +243,25 @@ class ApplicationGatesTest {
     private Outcome reply(int call, WebhookAnswer answer) {
         gate.calls.get(call).reply().complete(answer);
         return pollTwice();
+    }
+
+    @Test
+    void anObservedArrivalAnswersOnlyInItsOwnPollAndNeitherForAWebhookNorForALaterQuestion() {
+        gate.applications.addAll(new SplitGate(notes, "name: mail, roles: m").applications);
+        new ClientArrival(StepDriver.STEP.value(), now.plusSeconds(1), "seen").saveTo(notes);
+        poll();
+        assertThat(gate.stateOf("mail")).isEqualTo(ApplicationStatus.State.ASKED);
+
+        now = now.plusSeconds(1);
+        poll();
+        assertThat(gate.stateOf("mail")).isEqualTo(ApplicationStatus.State.PROVEN);
+        assertThat(gate.stateOf(Application.UNCLAIMED).isDone()).isTrue();
+        assertThat(gate.stateOf("billing")).isEqualTo(ApplicationStatus.State.ASKED);
+
+        gate.goBack("mail");
+        poll();
+        assertThat(gate.stateOf("mail")).isEqualTo(ApplicationStatus.State.ASKED);
+        assertThat(ApplicationAnswer.mayBeLate(notes, gate.statusOf("mail"))).isTrue();
     }
 
     private Outcome pollTwice() {

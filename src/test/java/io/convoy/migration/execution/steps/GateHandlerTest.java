@@ -14,6 +14,7 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.store.JsonNotes;
+import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.program.cost.TestPrices;
 import java.io.IOException;
@@ -42,6 +43,15 @@ class GateHandlerTest {
         assertThat(poll("057-confirm-new-brokers", "client:batch")).isInstanceOf(Outcome.Blocked.class);
         assertThat(poll("090-cutover", "gate:confirm-new-brokers")).isInstanceOf(Outcome.Blocked.class);
         assertThatThrownBy(() -> poll("090-cutover", "gate:cutover")).isInstanceOf(Refusal.class);
+    }
+
+    @Test
+    void thePointOfNoReturnCanBeWaivedOnlyWithKeptDataAndAQuietDay() throws IOException {
+        assertThat(readWaits("keepOldData: 7d, clientsQuiet: 24h").waivesPointOfNoReturn())
+                .isTrue();
+        for (String keys : List.of("keepOldData: 7d", "clientsQuiet: 25h", "keepOldData: 7d, clientsQuiet: 23h")) {
+            assertThatThrownBy(() -> readWaits(keys)).isInstanceOf(Refusal.class);
+        }
     }
 
     @Test
@@ -83,5 +93,13 @@ class GateHandlerTest {
                                 Instant.EPOCH,
                                 Optional.empty(),
                                 JsonNotes.empty()));
+    }
+
+    private static GateWaits readWaits(String keys) throws IOException {
+        return GateWaits.of(TestPrices.read(INVENTORY
+                        .formatted("gate:point-of-no-return")
+                        .replace("waivers:", keys + ", waivers:")
+                        .getBytes(StandardCharsets.UTF_8))
+                .get(0));
     }
 }
