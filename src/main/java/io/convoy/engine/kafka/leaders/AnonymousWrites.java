@@ -21,6 +21,9 @@ record AnonymousWrites(List<Reading> before, List<Reading> after, boolean hasDro
 
     AnonymousWrites add(long records, boolean hasNewLeader, Instant now) {
         List<Reading> readings = new ArrayList<>(hasNewLeader ? after : before);
+        if (!hasNewLeader && isRecreated(records)) {
+            readings.clear();
+        }
         readings.add(new Reading(now.toEpochMilli(), records));
         if (hasNewLeader) {
             return new AnonymousWrites(before, readings, hasDropped);
@@ -29,6 +32,12 @@ record AnonymousWrites(List<Reading> before, List<Reading> after, boolean hasDro
                 readings.subList(Math.max(0, readings.size() - MAX_READINGS_BEFORE), readings.size()),
                 after,
                 hasDropped);
+    }
+
+    /** The count otherwise falls only by the writes in flight. A baseline across a recreation would have a negative rate. */
+    private boolean isRecreated(long records) {
+        return !before.isEmpty()
+                && Math.max(0, records) < before.get(before.size() - 1).records() / 2;
     }
 
     boolean hasBaseline() {
