@@ -126,6 +126,9 @@ class K8ssandraFirstMoveIT {
 
         String run = rig.startRun(rig.awaitUnblockedPlan());
         obstructThePods(run);
+        // Each wait has its own time limit, and the real operators start one pod at a time.
+        convoy.awaitBegun(run, "send-roles");
+        convoy.awaitBegun(run, "rebuild-datacenter");
         JsonNode atGate = awaitMessage(run, "gate", "shop-dc-east2-service.shop.svc:9042");
         List<String> conditionsWhileHealthy = triage.listConditions();
         eastClient.cutOver(rig.shop().applicationClientConfig("dc-east2"));
