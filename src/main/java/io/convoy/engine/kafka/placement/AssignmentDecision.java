@@ -226,6 +226,12 @@ public record AssignmentDecision(
         Set<BrokerId> existingOrLost =
                 new HashSet<>(partition.reportedReplicas().existing());
         existingOrLost.addAll(lostBrokers);
+        if (!isReversed && observedReplicas.isPresent()) {
+            // Convoy drops a lost broker only after a planning pass has seen it among the replicas.
+            existingOrLost.removeIf(
+                    broker -> !partition.reportedReplicas().assigned().contains(broker)
+                            && !observedReplicas.get().contains(broker));
+        }
         return partition.reportedReplicas().assigned().get(0).equals(endReplicas.get(0))
                 && possibleBrokers.containsAll(partition.reportedReplicas().existing())
                 && (existingOrLost.containsAll(startReplicas) || existingOrLost.containsAll(endReplicas));
