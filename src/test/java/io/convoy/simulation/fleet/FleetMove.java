@@ -91,8 +91,10 @@ final class FleetMove {
                 && member.open().forCopies().isOpenFor(Duration.ZERO, time));
         idlePolls = new IdlePolls(world);
         faults = new FleetFaults(convoy, world, planned.random(), this::noticeFault);
-        convoy.get(ConvoyLink.class)
-                .observeChanges(change -> convoy.get(Trace.class).record("Convoy: " + change));
+        convoy.get(ConvoyLink.class).observeChanges(change -> {
+            convoy.get(Trace.class).record("Convoy: " + change);
+            idlePolls.noticeChange();
+        });
         convoy.get(ConvoyLink.class).observeChanges(windows::recordChange);
         VirtualTime.observeEvents(() -> world.checkInvariants(true));
         world.begin(convoy);
