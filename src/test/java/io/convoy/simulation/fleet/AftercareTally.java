@@ -1,5 +1,8 @@
 package io.convoy.simulation.fleet;
 
+import io.convoy.inventory.model.CassandraCluster;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.migration.aftercare.AftercareCheck;
 import io.convoy.migration.aftercare.ItemDefinition;
 import io.convoy.migration.aftercare.MovedCluster;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -48,7 +52,10 @@ final class AftercareTally {
         beans.put(ExportCoverage.class, cluster -> false);
         Run run = move.convoy.run();
         MovedCluster cluster = new MovedCluster(
-                run, beans.get(RunPlanSource.class).requirePlan(run), move.convoy.entry(), move.convoy.entry());
+                run,
+                beans.get(RunPlanSource.class).requirePlan(run),
+                move.convoy.entry(),
+                toMovedEntry(move.convoy.entry()));
         long round = Duration.between(FleetSimulation.START, run.changedAt()).toDays() / DAYS_PER_ROUND;
         Stream.concat(generalChecks.stream(), beans.listTypes(AftercareCheck.class))
                 .flatMap(type -> ((AftercareCheck) beans.get(type)).defineItems(cluster).stream())
@@ -60,6 +67,14 @@ final class AftercareTally {
                         commands.add(List.of(item.id(), round));
                     }
                 });
+    }
+
+    private static Cluster toMovedEntry(Cluster entry) {
+        return entry.<Cluster>match(
+                cassandra ->
+                        new CassandraCluster(entry.profile(), entry.newDatacenters(), entry.access(), Optional.empty()),
+                kafka -> new KafkaCluster(
+                        entry.profile(), entry.newDatacenters(), entry.access(), Optional.empty(), kafka.metadata()));
     }
 
     int countCommands() {

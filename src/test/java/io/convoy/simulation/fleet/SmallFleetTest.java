@@ -44,6 +44,8 @@ class SmallFleetTest {
         assertThat(result.percentWithinP90()).isGreaterThan(50);
         assertThat(result.answersPerCluster()).isLessThan(1.5);
 
+        assertThat(result.aftercare().automatic).containsKeys("repair", "volumes");
+
         Run first = result.moves().get(0).convoy.run();
         assertThat(FleetCommand.replay(scenario, first.cluster() + ",1," + first.createdAt())
                         .moves()
