@@ -98,7 +98,7 @@ class AdmissionTrackerTest {
     @Test
     void theSampleFleetStartsTheSameClustersAtTheSameTimesFromHalfwayThrough() {
         Scenario scenario =
-                MidwayTimeline.snapshotAt(Instant.parse("2023-06-14T09:00:00Z")).scenario();
+                MidwayTimeline.snapshotAt(Instant.parse("2023-05-17T09:00:00Z")).scenario();
 
         assertThat(countComparedStarts(scenario, 1)).isGreaterThan(50);
     }
