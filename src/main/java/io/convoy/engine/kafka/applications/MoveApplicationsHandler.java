@@ -158,6 +158,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                     && mayEndEarly
                     && movers.stream().allMatch(ApplicationMover::mayBeDeferred)) {
                 movers.forEach(ApplicationMover::defer);
+                DeferredReaders.record(poll);
                 return summary.complete();
             }
             if (step.scope() != Scope.READERS

@@ -118,9 +118,12 @@ final class ProgressArrivalProbe implements ClientArrivalProbe {
                 .toList();
         return moved.isEmpty()
                 ? List.of("no client is seen working in " + destination)
-                : moved.stream()
-                        .filter(progress -> progress.judge(context) != OffsetProgress.Trend.ADVANCING)
-                        .map(progress -> progress.name() + " shows no progress in " + destination)
+                : Stream.concat(
+                                moved.stream()
+                                        .filter(progress -> progress.judge(context) != OffsetProgress.Trend.ADVANCING)
+                                        .map(progress -> progress.name() + " shows no progress in " + destination),
+                                DeferredReaders.listIn(context.notes()).stream()
+                                        .map(name -> name + " has not moved to " + destination))
                         .toList();
     }
 }
