@@ -74,6 +74,10 @@ final class ClientListInvariant {
         }
     }
 
+    boolean isListedAsUnknown(RandomClient client, String message) {
+        return listNames("unknown", message).contains(client.name);
+    }
+
     boolean isListedAsNotRestarted(RandomClient client, String message) {
         return listNames("Not restarted", message).contains(nameOf(client));
     }

@@ -189,6 +189,7 @@ class FaultyKafkaWorld implements World {
         return clientList.isListedAsNotRestarted(client, message)
                 || (!invariants.listFaults().isEmpty()
                         && (namedClients.contains(client)
+                                || clientList.isListedAsUnknown(client, message)
                                 || message.contains("cannot see all clients")
                                 || !kafka.topics.containsKey(client.topic)));
     }
