@@ -143,7 +143,7 @@ class HostileRequestsTest {
 
     /** Else a proxy and Convoy could disagree where one request ends and the next begins. */
     @Test
-    void chunkedEncodingTakesPrecedenceOverContentLength() throws IOException {
+    void aRequestWithTwoLengthsIsRefusedAndEndsItsConnection() throws IOException {
         String answers = raw(String.join(
                 "\r\n",
                 "POST /api/v1/inventory/imports HTTP/1.1",
@@ -159,7 +159,7 @@ class HostileRequestsTest {
                 "",
                 ""));
 
-        assertThat(answers.split("HTTP/1.1 \\d{3}", -1)).hasSize(3);
+        assertThat(answers).startsWith("HTTP/1.1 400").containsOnlyOnce("HTTP/1.1");
     }
 
     private static String raw(String request) throws IOException {
