@@ -70,6 +70,7 @@ class SandboxIT {
     /** The sandbox opens after the first day, so the second wave is left to the test. */
     private static final String PROGRAM = """
             limits: {clusters: 2}
+            pace: {answers: PT0S}
             waves:
               - {name: first, clusters: [pilot], soak: PT25H}
               - {name: second, clusters: [ads, orders, clicks], after: [first]}
