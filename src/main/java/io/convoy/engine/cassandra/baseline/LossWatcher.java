@@ -97,8 +97,7 @@ final class LossWatcher implements RunWatcher {
             ClusterConnections nodes = connections.forCluster(context.cluster());
             Ring ring = Ring.readConfirmed(nodes, nodes.connectToAnyNode());
             GossipView view = GossipView.readFromFirstReachable(listWitnesses(ring, position), nodes);
-            Set<String> down = ring.peers().stream()
-                    .filter(peer -> view.isDown(peer.address()))
+            Set<String> down = view.selectDown(ring.peers()).stream()
                     .map(Peer::hostId)
                     .collect(Collectors.toCollection(HashSet::new));
             if (!isRecent || (view.isKnown() && watch.mayHaveNodeReturned(down, context.now()))) {

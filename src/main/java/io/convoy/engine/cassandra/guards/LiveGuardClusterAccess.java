@@ -110,9 +110,7 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
         if (!gossip.isKnown()) {
             throw new UnreachableException("No node answers JMX, so Convoy cannot tell which nodes are down");
         }
-        return ring.peers().stream()
-                .filter(peer -> gossip.isDown(peer.address()))
-                .toList();
+        return gossip.selectDown(ring.peers());
     }
 
     @Override

@@ -112,9 +112,8 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
      */
     private static String selectNextToLeave(DecommissionNode step, ClusterConnections clusterConnections, Ring ring) {
         GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
-        return ring.peersIn(step.datacenter()).stream()
+        return gossip.selectDown(ring.peersIn(step.datacenter())).stream()
                 .map(Peer::address)
-                .filter(gossip::isDown)
                 .findFirst()
                 .orElse(step.address());
     }

@@ -125,8 +125,7 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
     /** A node that a forgotten rollback has deleted is still in the ring, and cannot be decommissioned. */
     private static String describeDownNodes(JoinDatacenter step, ClusterConnections clusterConnections, Ring ring) {
         GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
-        return ring.peersIn(step.datacenter()).stream()
-                .filter(peer -> gossip.isDown(peer.address()))
+        return gossip.selectDown(ring.peersIn(step.datacenter())).stream()
                 .map(peer ->
                         ". " + peer.address() + " is down: if it is left from an earlier attempt and gone for good, run"
                                 + " 'nodetool removenode " + peer.hostId() + "'")

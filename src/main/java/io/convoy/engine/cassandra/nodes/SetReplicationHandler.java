@@ -98,9 +98,7 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
 
     private static List<Peer> listDownNodes(ClusterConnections clusterConnections, Ring ring) {
         GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
-        return ring.peers().stream()
-                .filter(peer -> gossip.isDown(peer.address()))
-                .toList();
+        return gossip.selectDown(ring.peers());
     }
 
     /**

@@ -72,10 +72,9 @@ final class StoppedPodsWatcher implements RunWatcher {
         try {
             Ring ring = Ring.of(cluster);
             GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), cluster);
-            return ring.peers().stream()
+            return gossip.selectDown(ring.peers()).stream()
                     .filter(node -> datacenters.contains(node.datacenter()))
                     .map(Peer::address)
-                    .filter(gossip::isDown)
                     .toList();
         } catch (UnreachableException | UnreachableClusterException e) {
             // The step reports a cluster that cannot be read.

@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.connection.UnreachableException;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,6 +62,10 @@ public record GossipView(Set<String> liveNodes, Map<String, String> loads) {
     /** Returns whether the node is known to be down. */
     public boolean isDown(String address) {
         return isKnown() && !liveNodes.contains(address);
+    }
+
+    public List<Peer> selectDown(Collection<Peer> peers) {
+        return peers.stream().filter(peer -> isDown(peer.address())).toList();
     }
 
     public ByteSize loadOf(String address) {
