@@ -57,6 +57,7 @@ public final class AccessDiff {
 
     private final boolean needsAuthorizer;
     private final Optional<ExportedAcls> exported;
+    private final Set<String> revokedExports;
 
     /** What cannot be compared, and so needs the operator's word. */
     private final List<StepObjection> unverifiable;
@@ -69,6 +70,9 @@ public final class AccessDiff {
         this.sourceEntries = AccessEntry.listIn(source);
         this.isTenant = ExistingTarget.of(context.cluster()).isPresent();
         this.exported = ExportedAcls.update(source.allAcls(), context);
+        this.revokedExports = exported.stream()
+                .flatMap(rules -> rules.listRevocationNames(sourceEntries.keySet()))
+                .collect(Collectors.toSet());
         boolean usesPolicies = exported.filter(ExportedAcls::isUnverifiable).isPresent();
         Predicate<AclBinding> mayBeOwn =
                 isTenant ? OwnedAcls.loadPossibleFilter(source.allAcls(), context) : acl -> true;
@@ -148,9 +152,7 @@ public final class AccessDiff {
 
     /** Returns whether the objection concerns a rule that was listed for the owner, and that the source has since revoked. */
     boolean isRevokedExport(String objection) {
-        String name = objection.replaceFirst(ExportedAcls.REVOKED_SUFFIX + "$", "");
-        return !sourceEntries.containsKey(name)
-                && exported.filter(rules -> rules.names().contains(name)).isPresent();
+        return revokedExports.contains(objection);
     }
 
     /** Returns the rules that the destination must have. */

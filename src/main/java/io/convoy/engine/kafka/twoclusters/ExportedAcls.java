@@ -24,7 +24,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
  * @param names all that were ever listed, so that a revocation in the source is noticed
  */
 record ExportedAcls(TwoClusterStep.CopyAccess.Export kind, Set<String> names) {
-    static final String REVOKED_SUFFIX = "/revoked";
+    private static final String REVOKED_SUFFIX = "/revoked";
 
     private static final NoteKey<ExportedAcls> KEY = new NoteKey<>("kafka/exported-acls", ExportedAcls.class);
 
@@ -59,6 +59,13 @@ record ExportedAcls(TwoClusterStep.CopyAccess.Export kind, Set<String> names) {
                                 StepObjection.Kind.WAIVABLE,
                                 name + REVOKED_SUFFIX,
                                 "The source does not have it any more. Remove it from the destination's policies, then waive this"));
+    }
+
+    /** Lists the names under which the revoked rules can be objected to. */
+    Stream<String> listRevocationNames(Set<String> required) {
+        return names.stream()
+                .filter(name -> !required.contains(name))
+                .flatMap(name -> Stream.of(name, name + REVOKED_SUFFIX));
     }
 
     String describeTask(String destination) {
