@@ -1,5 +1,6 @@
 package io.convoy.cli.server;
 
+import io.convoy.migration.execution.scheduler.SharedSessionCheck;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -35,7 +36,7 @@ public final class StartFailure {
     private static String suggestDatabaseRemedy(Throwable cause) {
         return cause instanceof SQLException failure
                         && String.valueOf(failure.getSQLState()).matches("42P05|26000")
-                ? "a pooler such as PgBouncer shares its sessions. Set pool_mode=session for Convoy's database, or connect directly"
+                ? "a pooler such as PgBouncer shares its sessions. " + SharedSessionCheck.REMEDY
                 : "see QUARKUS_DATASOURCE_JDBC_URL, _USERNAME and _PASSWORD";
     }
 

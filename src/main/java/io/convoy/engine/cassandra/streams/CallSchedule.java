@@ -90,12 +90,9 @@ public final class CallSchedule {
     /**
      * Returns the next JMX {@code rebuild} call for a new node, or empty if it has nothing left to stream. The call is
      * recorded as started, so the caller must make it. This method is thread-safe.
+     *
+     * @param maxBytes a further limit for the call's size
      */
-    public Optional<RebuildCall> nextCall(String target) {
-        return nextCall(target, bytesPerCall);
-    }
-
-    /** Like {@link #nextCall(String)}, with a further limit for the call's size. */
     public synchronized Optional<RebuildCall> nextCall(String target, long maxBytes) {
         return findNextWork(target)
                 .map(keyspaceWork -> buildCall(target, keyspaceWork, (double) Math.min(bytesPerCall, maxBytes)));

@@ -77,7 +77,8 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                         .isPresent();
         boolean hasJoined = position.completedSteps().stream()
                 .anyMatch(step -> step instanceof KafkaStep.JoinBrokers || step instanceof TwoClusterStep.FoundCluster);
-        List<Host> oldHosts = isRetiring ? List.of() : listHosts(nodes.source(), nodes.sourceNodes());
+        List<Host> sourceHosts = listHosts(nodes.source(), nodes.sourceNodes());
+        List<Host> oldHosts = isRetiring ? List.of() : sourceHosts;
         List<Host> newHosts = hasJoined ? listHosts(nodes.destination(), nodes.targetNodes()) : List.of();
         if (position.plan().strategy().equals(SharedClusterPlanBuilder.STRATEGY)) {
             return observeCluster(
@@ -114,8 +115,7 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                         .allMatch(server -> server.access() == PortState.OPEN
                                 || server.isUpForPeers().equals(Optional.of(false)));
         Connectivity mirror = isMirroring
-                ? tryRead(() -> stalledMirror.findFaults(
-                                nodes, listHosts(nodes.source(), nodes.sourceNodes()), position))
+                ? tryRead(() -> stalledMirror.findFaults(nodes, sourceHosts, position))
                         .map(Connectivity::ofSymptoms)
                         .orElse(isRetiring ? Connectivity.HEALTHY : Connectivity.UNKNOWN)
                 : Connectivity.HEALTHY;

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.math.NumberUtils;
 
 /** Tells which changes of a topic's settings let the brokers delete records that they would otherwise keep. */
 final class RetentionSettings {
@@ -31,21 +30,18 @@ final class RetentionSettings {
             return Optional.empty();
         }
         return LOWEST_LASTING_LIMITS.entrySet().stream()
-                .filter(lowest -> {
-                    long limit = NumberUtils.toLong(settings.get(lowest.getKey()), -1);
-                    return limit >= 0 && limit < lowest.getValue();
-                })
+                .filter(lowest -> parseLimit(settings.getOrDefault(lowest.getKey(), ""))
+                        .filter(limit -> limit < lowest.getValue())
+                        .isPresent())
                 .map(lowest -> lowest.getKey() + "=" + settings.get(lowest.getKey()))
                 .findFirst();
     }
 
     static boolean mayDeleteRecords(String key, String from, String to) {
         if (LIMITS.matcher(key).matches()) {
-            try {
-                return parseLimit(to) < parseLimit(from);
-            } catch (NumberFormatException e) {
-                return true;
-            }
+            return parseLimit(from)
+                    .flatMap(old -> parseLimit(to).map(limit -> limit < old))
+                    .orElse(true);
         }
         return key.equals("cleanup.policy")
                 ? !parseList(from).equals(parseList(to))
@@ -57,9 +53,13 @@ final class RetentionSettings {
         return LIMITS.matcher(key).matches() && !mayDeleteRecords(key, from, to);
     }
 
-    private static double parseLimit(String value) {
-        double limit = Double.parseDouble(value);
-        return limit < 0 ? Long.MAX_VALUE : limit;
+    private static Optional<Double> parseLimit(String value) {
+        try {
+            double limit = Double.parseDouble(value);
+            return Optional.of(limit < 0 ? Long.MAX_VALUE : limit);
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
     }
 
     private static Set<String> parseList(String value) {

@@ -216,25 +216,25 @@ final class SettingAlignment {
                 .map(key -> key + " from " + valueOf(topic, key) + " to " + changes.get(key))
                 .collect(Collectors.joining(", "));
         keys.forEach(changes::remove);
-        return Optional.of(
-                        StepObjection.waivable(
-                                "retention",
-                                topic.name(),
-                                "Changing " + description + " could delete records in " + step.destination()
-                                        + ". Make that change there with kafka-configs.sh, or waive this to keep the present values"))
-                .filter(objection -> !StepObjections.isWaived(context, objection.name()));
+        return objectUnlessWaived(
+                topic,
+                "Changing " + description + " could delete records in " + step.destination()
+                        + ". Make that change there with kafka-configs.sh, or waive this to keep the present values");
     }
 
     /** After the writer's release, the end of a purge in the source would no longer reach the destination. */
     private Optional<StepObjection> objectToPurge(TopicDefinition topic) {
         return RetentionSettings.findPurgingLimit(topic.settings())
                 .filter(limit -> !isReleased.test(topic))
-                .map(limit -> StepObjection.waivable(
-                        "retention",
-                        topic.name(),
+                .flatMap(limit -> objectUnlessWaived(
+                        topic,
                         "It has " + limit + ", as during a purge, and would keep that in " + step.destination()
                                 + ". Restore its usual retention in " + step.source()
-                                + ", or waive this to keep the value"))
+                                + ", or waive this to keep the value"));
+    }
+
+    private Optional<StepObjection> objectUnlessWaived(TopicDefinition topic, String text) {
+        return Optional.of(StepObjection.waivable("retention", topic.name(), text))
                 .filter(objection -> !StepObjections.isWaived(context, objection.name()));
     }
 

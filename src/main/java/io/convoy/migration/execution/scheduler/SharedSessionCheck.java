@@ -14,7 +14,9 @@ import org.jboss.logging.Logger;
 
 /** Warns at the start if a pooler shares database sessions, which the scheduler needs for its notifications and locks. */
 @Singleton
-class SharedSessionCheck {
+public class SharedSessionCheck {
+
+    public static final String REMEDY = "Set pool_mode=session for Convoy's database, or connect directly";
 
     private static final Logger LOG = Logger.getLogger(SharedSessionCheck.class);
 
@@ -33,7 +35,7 @@ class SharedSessionCheck {
             // comparison.
             if (readSession(second) == session || readSession(first) != session) {
                 LOG.warn("A pooler such as PgBouncer shares Convoy's database sessions, so notifications are lost and"
-                        + " statements can fail. Set pool_mode=session for Convoy's database, or connect directly");
+                        + " statements can fail. " + REMEDY);
             }
         }
     }

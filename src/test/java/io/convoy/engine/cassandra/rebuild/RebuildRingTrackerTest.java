@@ -115,8 +115,10 @@ class RebuildRingTrackerTest {
         RebuildPlan plan = RebuildPlan.of(snapshot.keyspaces(), ledger, snapshot.liveSources());
         CallSchedule schedule = new CallSchedule(plan, ledger, List.of(), Long.MAX_VALUE);
         return plan.incompleteTargets().stream()
-                .map(target ->
-                        target + " " + schedule.nextCall(target).orElseThrow().bySource())
+                .map(target -> target + " "
+                        + schedule.nextCall(target, Long.MAX_VALUE)
+                                .orElseThrow()
+                                .bySource())
                 .toList();
     }
 

@@ -67,7 +67,7 @@ final class SimulatedRebuild {
                     RebuildSettings.DEFAULT.callSize().bytes());
             for (String target : plan.incompleteTargets()) {
                 if (!openCalls.containsKey(target) && openCalls.size() < maxConcurrentNodes) {
-                    schedule.nextCall(target).ifPresent(call -> {
+                    schedule.nextCall(target, Long.MAX_VALUE).ifPresent(call -> {
                         openCalls.put(target, call);
                         beginStreams(call);
                     });
@@ -135,7 +135,7 @@ final class SimulatedRebuild {
                     List.of(),
                     Optional.empty());
         }
-        Optional<RebuildCall> nextCall = schedule.nextCall(target);
+        Optional<RebuildCall> nextCall = schedule.nextCall(target, Long.MAX_VALUE);
         nextCall.ifPresent(this::beginStreams);
         return new NodeRebuildRunner.NodeRebuildReport(
                 nextCall.map(call -> new OpenRebuildCall(call, now, 0, now)),

@@ -58,7 +58,7 @@ class RebuildPlanTest {
         while (!plan.isComplete()) {
             String target = plan.incompleteTargets().iterator().next();
             ledger.recordCompleted(new CallSchedule(plan, ledger, List.of(), 700)
-                    .nextCall(target)
+                    .nextCall(target, Long.MAX_VALUE)
                     .orElseThrow());
             calls++;
             plan = RebuildPlan.of(orders, ledger, ALL_UP);
@@ -211,10 +211,10 @@ class RebuildPlanTest {
         Map<String, List<RebuildCall>> calls = new TreeMap<>();
         for (String target : plan.incompleteTargets()) {
             List<RebuildCall> ofTarget = new ArrayList<>();
-            Optional<RebuildCall> next = schedule.nextCall(target);
+            Optional<RebuildCall> next = schedule.nextCall(target, Long.MAX_VALUE);
             while (next.isPresent()) {
                 ofTarget.add(next.get());
-                next = schedule.nextCall(target);
+                next = schedule.nextCall(target, Long.MAX_VALUE);
             }
             calls.put(target, ofTarget);
         }
