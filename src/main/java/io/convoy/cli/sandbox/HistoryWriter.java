@@ -14,12 +14,13 @@ import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.run.StepAuditDetails;
+import io.convoy.migration.execution.run.UpcomingStep;
 import io.convoy.migration.execution.steps.PretendHandler;
 import io.convoy.migration.execution.store.ConfirmationStore;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.RunTriggers;
 import io.convoy.migration.plan.model.ChangePlan;
-import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.review.PlanRevision;
@@ -148,23 +149,9 @@ class HistoryWriter {
             record(
                     Actor.CONVOY,
                     "step.begun",
-                    Map.of(
-                            "step",
-                            step.id().value(),
-                            "direction",
-                            Direction.FORWARD.name(),
-                            "attempt",
-                            1,
-                            "interruptible",
-                            step.apply().canBeInterrupted(),
-                            "copy",
-                            CopySteps.includes(step),
-                            "passesReturn",
-                            step.apply() instanceof GeneralStep.PointOfNoReturn,
-                            "expected",
-                            step.expected().toSeconds(),
-                            "longest",
-                            step.expected().toSeconds()));
+                    StepAuditDetails.describeStart(
+                            new UpcomingStep(step, Direction.FORWARD, false, step.expected(), Optional.empty(), false),
+                            1));
         }
 
         private void finish(PlannedStep step, Event event) {

@@ -21,6 +21,7 @@ import io.convoy.migration.execution.run.RollbackPolicy;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRequest;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.StepAuditDetails;
 import io.convoy.migration.execution.run.UpcomingStep;
 import io.convoy.migration.execution.store.ConfirmationStore;
 import io.convoy.migration.execution.store.JsonNotes;
@@ -31,7 +32,6 @@ import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.FiredTrigger;
 import io.convoy.migration.execution.triggers.RunTriggers;
-import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.WorkInFlight;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,7 +40,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Runs the two database transactions around every poll of a run. A run executes one cluster's migration plan, and a
@@ -231,26 +230,10 @@ public class RunLedger {
                 context.createWindDown());
     }
 
-    /**
-     * Returns the audit details of a step's start. {@code expected} and {@code longest} are its expected and
-     * 90th-percentile durations in seconds. {@code passesReturn} marks the step after which the run cannot be rolled
-     * back. {@code downtime} describes the client downtime to which the step belongs, if any. {@code copy} marks
-     * a step that a copy window allows.
-     */
+    /** Returns the audit details of a step's start, with the client downtime to which it belongs. */
     private Map<String, ?> stepBegunDetails(ClaimContext context, Attempt attempt) {
         UpcomingStep upcomingStep = context.upcomingStep();
-        PlannedStep plannedStep = upcomingStep.planned();
-        Map<String, Object> details = new TreeMap<>(Map.of(
-                "step", plannedStep.id().value(),
-                "direction", attempt.direction().name(),
-                "attempt", attempt.number(),
-                "interruptible", plannedStep.apply().canBeInterrupted(),
-                "passesReturn", upcomingStep.passesPointOfNoReturn(),
-                "expected", plannedStep.expected().toSeconds(),
-                "longest", upcomingStep.longest().toSeconds()));
-        if (CopySteps.includes(plannedStep)) {
-            details.put("copy", true);
-        }
+        Map<String, Object> details = StepAuditDetails.describeStart(upcomingStep, attempt.number());
         List<PlannedStep> steps = context.plan().steps();
         upcomingStep
                 .downtime()
