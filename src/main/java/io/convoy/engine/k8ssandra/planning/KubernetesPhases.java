@@ -1,33 +1,21 @@
 package io.convoy.engine.k8ssandra.planning;
 
 import io.convoy.common.base.Plurals;
-import io.convoy.engine.k8ssandra.model.ClusterManifestBuilder;
 import io.convoy.engine.k8ssandra.model.InstalledOperator;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.Resource;
-import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.model.SecretMask;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.DatacenterSnapshot;
-import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.migration.plan.model.Fact;
-import io.convoy.migration.plan.model.Fact.Weight;
 import io.convoy.migration.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.migration.plan.model.KubernetesStep.CheckKubernetes;
 import io.convoy.migration.plan.model.KubernetesStep.ClearCluster;
-import io.convoy.migration.plan.model.KubernetesStep.CopyResources;
-import io.convoy.migration.plan.model.KubernetesStep.CopySecrets;
 import io.convoy.migration.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.migration.plan.model.KubernetesStep.DeleteCluster;
-import io.convoy.migration.plan.model.KubernetesStep.DeleteCopies;
-import io.convoy.migration.plan.model.KubernetesStep.DeleteSecrets;
 import io.convoy.migration.plan.model.KubernetesStep.DetachCluster;
 import io.convoy.migration.plan.model.KubernetesStep.KeepVolumes;
 import io.convoy.migration.plan.model.KubernetesStep.Operator;
 import io.convoy.migration.plan.model.KubernetesStep.PauseOperators;
-import io.convoy.migration.plan.model.KubernetesStep.Place;
-import io.convoy.migration.plan.model.KubernetesStep.ResourceCopy;
 import io.convoy.migration.plan.model.KubernetesStep.ResumeOperators;
 import io.convoy.migration.plan.model.KubernetesStep.RetireCluster;
 import io.convoy.migration.plan.model.PlatformPhases;
@@ -59,13 +47,11 @@ import java.util.stream.Stream;
 final class KubernetesPhases {
 
     private static final String SAFETY = "safety";
-    private static final String PROVISION = "provision";
+    static final String PROVISION = "provision";
     private static final String RETIREMENT = "retirement";
     private static final String AFTER_POINT_OF_NO_RETURN = "This step comes after the point of no return.";
 
-    private static final String ONLY_UNSHARED_COPIES =
-            "Only copies that Convoy made, and that no other cluster uses, are deleted.";
-    private static final Duration SHORT_STEP_DURATION = Duration.ofSeconds(10);
+    static final Duration SHORT_STEP_DURATION = Duration.ofSeconds(10);
     private static final Duration DURATION_PER_POD = Duration.ofMinutes(3);
 
     private final KubernetesMigration migration;
@@ -84,7 +70,7 @@ final class KubernetesPhases {
                                 .map(manifest -> " " + new K8ssandraCluster(manifest).describeServices())
                                 .orElse(""),
                 KubernetesFindings.of(migration),
-                phases.facts(),
+                KubernetesFacts.of(migration),
                 migration.knownDatacenters(),
                 phases.preparationSteps(),
                 phases.provisioningSteps(),
@@ -111,64 +97,6 @@ final class KubernetesPhases {
                 + " on Kubernetes. "
                 + (controlPlaneOperators().isEmpty() ? "" : "While it does, the old k8ssandra-operator is paused. ")
                 + "The old cass-operator keeps replacing lost pods until the old nodes leave.";
-    }
-
-    /**
-     * Returns the observed values (facts) that the plan relies on. A change to a {@code BINDING} fact requires a new
-     * plan, whereas a change to an {@code INFORMATIVE} one does not.
-     */
-    private List<Fact> facts() {
-        List<Fact> facts = new ArrayList<>();
-        Optional<KubernetesAccess> source = migration.cluster().access().flatMap(Access::kubernetes);
-        facts.add(new Fact(
-                "kubernetes.old", source.map(KubernetesAccess::toString).orElse("none"), Weight.BINDING));
-        facts.add(new Fact("kubernetes.new", migration.targetAccess().toString(), Weight.BINDING));
-        source.ifPresent(access -> addContextsFact("kubernetes.old.contexts", access, facts));
-        addContextsFact("kubernetes.new.contexts", migration.targetAccess(), facts);
-        migration.snapshot().filter(snapshot -> source.isPresent()).ifPresent(snapshot -> {
-            facts.add(new Fact(
-                    "kubernetes.operators",
-                    String.join(
-                            ", ",
-                            snapshot.source().allOperators().stream()
-                                    .map(operator -> operator.operator().toString())
-                                    .toList()),
-                    Weight.BINDING));
-            facts.add(new Fact("kubernetes.old.software", describeSoftware(snapshot.source()), Weight.INFORMATIVE));
-        });
-        migration
-                .snapshot()
-                .ifPresent(snapshot -> facts.add(
-                        new Fact("kubernetes.new.software", describeSoftware(snapshot.target()), Weight.INFORMATIVE)));
-        migration
-                .manifest()
-                .ifPresent(manifest -> facts.add(new Fact(
-                        "kubernetes.manifest",
-                        io.convoy.common.base.Digest.of(new ApplyCluster(
-                                                ClusterManifestBuilder.toDigestForm(manifest)
-                                                        .tree(),
-                                                List.of())
-                                        .toString())
-                                .toString(),
-                        Weight.BINDING)));
-        return facts;
-    }
-
-    private static String describeSoftware(KubernetesSnapshot.SideSnapshot side) {
-        return "Kubernetes " + side.version() + ", "
-                + String.join(
-                        ", ",
-                        side.allOperators().stream()
-                                .map(InstalledOperator::toString)
-                                .distinct()
-                                .sorted()
-                                .toList());
-    }
-
-    private static void addContextsFact(String name, KubernetesAccess access, List<Fact> facts) {
-        if (!access.contexts().isEmpty()) {
-            facts.add(new Fact(name, access.contexts().toString(), Weight.BINDING));
-        }
     }
 
     private List<Operator> controlPlaneOperators() {
@@ -262,63 +190,6 @@ final class KubernetesPhases {
         return steps;
     }
 
-    /**
-     * Returns up to two steps that copy what the new cluster needs. The first copies the Secrets of the old
-     * K8ssandraCluster's namespace to the new one's, provided that the superuser's is among them. The second copies all
-     * remaining resources.
-     */
-    private List<StepDraft> copySteps() {
-        List<ResourceCopy> copies = migration
-                .snapshot()
-                .map(snapshot -> snapshot.prerequisites().copies())
-                .orElse(List.of());
-        Optional<String> superuser =
-                migration.manifest().map(manifest -> new K8ssandraCluster(manifest).superuserSecret());
-        List<ResourceCopy> homeSecrets = copies.stream()
-                .filter(copy -> copy.kind().equals(ResourceKind.SECRET.kindName())
-                        && copy.from()
-                                .equals(new Place(
-                                        Optional.empty(),
-                                        migration.sourceAccess().namespace()))
-                        && copy.to()
-                                .equals(new Place(
-                                        Optional.empty(),
-                                        migration.targetAccess().namespace())))
-                .toList();
-        List<String> otherSecrets = homeSecrets.stream()
-                .map(ResourceCopy::name)
-                .filter(name -> !superuser.equals(Optional.of(name)))
-                .sorted()
-                .toList();
-        List<ResourceCopy> remaining = new ArrayList<>(copies);
-        List<StepDraft> steps = new ArrayList<>();
-        if (otherSecrets.size() < homeSecrets.size()) {
-            CopySecrets secrets = new CopySecrets(superuser.orElseThrow(), otherSecrets);
-            remaining.removeAll(homeSecrets);
-            steps.add(StepDraft.of(
-                            PROVISION,
-                            "copy-secrets",
-                            "Copy the secrets that the cluster uses",
-                            secrets,
-                            SHORT_STEP_DURATION)
-                    .withReason(
-                            "Both sides share one table of roles. With other secrets the new operator would change the roles of the running cluster.")
-                    .undoneBy(new DeleteSecrets(secrets.all()), ONLY_UNSHARED_COPIES));
-        }
-        if (!remaining.isEmpty()) {
-            steps.add(StepDraft.of(
-                            PROVISION,
-                            "copy-resources",
-                            "Copy what the new pods and Medusa need",
-                            new CopyResources(remaining),
-                            SHORT_STEP_DURATION)
-                    .withReason(
-                            "The new K8ssandraCluster refers to these resources, and its operator does not bring them along.")
-                    .undoneBy(new DeleteCopies(remaining), ONLY_UNSHARED_COPIES));
-        }
-        return steps;
-    }
-
     private List<StepDraft> provisioningSteps() {
         String name = migration.targetAccess().cluster();
         int nodeCount = migration.targetDatacenters().stream()
@@ -328,7 +199,7 @@ final class KubernetesPhases {
                 .flatMap(snapshot -> snapshot.target().datacenters().stream())
                 .map(DatacenterSnapshot::location)
                 .toList();
-        List<StepDraft> steps = new ArrayList<>(copySteps());
+        List<StepDraft> steps = new ArrayList<>(PrerequisiteSteps.of(migration));
         steps.add(StepDraft.of(
                         PROVISION,
                         "apply-" + name,

@@ -2,16 +2,11 @@ package io.convoy.engine.kafka.applications;
 
 import io.convoy.engine.kafka.applications.ApplicationMove.Stage;
 import io.convoy.engine.kafka.applications.OffsetProgress.Trend;
-import io.convoy.engine.kafka.model.GroupState;
-import io.convoy.engine.kafka.offsets.GroupMove;
-import io.convoy.engine.kafka.offsets.MirrorRoute;
-import io.convoy.engine.kafka.twoclusters.GroupWaivers;
 import io.convoy.inventory.applications.Application;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.applications.ApplicationQuestion;
 import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.applications.WebhookProgress;
-import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.plan.model.ClientGate.Action;
 import io.convoy.migration.plan.model.GateWaits;
@@ -22,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -46,6 +40,7 @@ final class ApplicationMover {
     private final ApplicationUse application;
     private final ApplicationCutover dialogue;
     private final SourceRestart restart;
+    private final ApplicationOffsets offsets;
     private final Instant now;
     private final List<StepObjection> objections = new ArrayList<>();
     private List<StepObjection> rateFalls = List.of();
@@ -56,6 +51,7 @@ final class ApplicationMover {
         this.application = application;
         this.dialogue = ApplicationCutover.of(poll.context(), application.name());
         this.restart = new SourceRestart(poll, application, dialogue);
+        this.offsets = new ApplicationOffsets(poll, application);
         this.now = poll.context().now();
     }
 
@@ -246,7 +242,8 @@ final class ApplicationMover {
             return;
         }
         ApplicationChecks checks = checks();
-        if (passes(checks.checkBeforeRelease(), dialogue::waitFor) && passes(moveOffsets(), dialogue::waitFor)) {
+        if (passes(checks.checkBeforeRelease(), dialogue::waitFor)
+                && passes(offsets.moveRemaining(), dialogue::waitFor)) {
             LastRecords records = checks.lastRecords();
             Set<String> ordered = checks.listOrderedTopics();
             records.describeArrival(ordered).ifPresent(line -> poll.store(move().withEvidence(line)));
@@ -264,7 +261,7 @@ final class ApplicationMover {
         }
         if (isStarted
                 && passes(checks().checkArrival(), dialogue::observe)
-                && passes(moveOffsets(), dialogue::observe)
+                && passes(offsets.moveRemaining(), dialogue::observe)
                 && progress.map(this::passesProgress).orElse(true)) {
             poll.store(move().enter(Stage.PROVEN, now));
             reportArrival(progress);
@@ -299,7 +296,7 @@ final class ApplicationMover {
         if (move().isReturning() && poll.step().scope() != Scope.BACK) {
             poll.store(ApplicationMove.pending(application.name(), move().returns() + 1, now));
         } else if (!checks().findRelapses().isEmpty()
-                || !moveOffsets().isEmpty()
+                || !offsets.moveRemaining().isEmpty()
                 || !rateFalls.isEmpty()
                 || progress.filter(seen -> seen.judge(poll.context()) == Trend.STALLED)
                         .isPresent()) {
@@ -325,45 +322,6 @@ final class ApplicationMover {
         } else {
             new ArrivalReport(checks(), progress).publish(dialogue);
         }
-    }
-
-    /** Moves the offsets that are still in the cluster that the application leaves, also of groups that appeared late. */
-    private List<StepObjection> moveOffsets() {
-        boolean isReturning = move().isReturning();
-        Set<String> due = new TreeSet<>(application.groups());
-        // Before the proof, moved groups are checked again, because they may have committed in the source since.
-        if (isReturning || move().stage() == Stage.PROVEN) {
-            due.removeIf(group -> !hasOffsetsToMove(group));
-        }
-        if (move().hasReached(Stage.RELEASED)) {
-            due.removeIf(group -> StepObjections.isWaived(
-                    poll.context(), GroupWaivers.toObjection(group, "").name()));
-        }
-        List<StepObjection> unmoved = new ArrayList<>();
-        if (poll.isMirrored() && !due.isEmpty()) {
-            MirrorRoute route = new MirrorRoute(
-                    poll.step().source(),
-                    poll.step().destination(),
-                    poll.step().prefix().orElseThrow());
-            poll.clusters().moveOffsets(route, due, isReturning).forEach((group, result) -> {
-                if (result.status() != GroupMove.Status.MOVED) {
-                    unmoved.add(GroupWaivers.toObjection(group, result.detail()));
-                } else if (hasOffsetsToMove(group)) {
-                    Set<String> topics = poll.clusters()
-                            .readConsumption(poll.step().source())
-                            .findGroup(group)
-                            .map(GroupState::topics)
-                            .orElse(Set.of());
-                    poll.store(move().withOffsetsMoved(group, topics)
-                            .withEvidence("Group " + group + " " + result.detail()));
-                }
-            });
-        }
-        return LastRecords.withoutWaived(unmoved, poll.context());
-    }
-
-    private boolean hasOffsetsToMove(String group) {
-        return move().movedGroups().containsKey(group) == move().isReturning();
     }
 
     /**
