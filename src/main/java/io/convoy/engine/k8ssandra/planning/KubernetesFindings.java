@@ -9,6 +9,7 @@ import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.SideSnapshot;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
+import io.convoy.migration.plan.model.GeneralWarning;
 import io.convoy.migration.plan.model.KubernetesStep.Place;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,10 +105,9 @@ final class KubernetesFindings {
                         "datacenter " + name,
                         "The plan leaves it where it is, so the old K8ssandraCluster could not be deleted afterwards.",
                         "Name a datacenter in the target that replaces it, and plan again."));
-        addWarning(
-                "GitOps",
-                "If Argo CD or Flux manages the old side, it would resume the paused operators, and create the old cluster again after its deletion.",
-                "Suspend its sync until the run has ended, and remove the old cluster from the repository without pruning. Add the new one as it is after the run: this plan's manifest names the old nodes.");
+        findings.add(
+                GeneralWarning.GITOPS.toFinding(
+                        "If Argo CD or Flux manages the old side, it would resume the paused operators, and create the old cluster again after its deletion."));
         cluster.error()
                 .ifPresent(error -> addBlocker(
                         "cluster " + cluster.name(),

@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.zookeeper.ZooKeeperMigration;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
+import io.convoy.migration.plan.model.GeneralWarning;
 import io.convoy.migration.plan.model.PlannedServer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,11 +26,8 @@ final class MetadataFindings {
     private static final String SUBJECT = "metadata";
     private static final int MAX_SERVER_ID = 255;
 
-    private static final Finding REGISTERED_CONTROLLERS = new Finding(
-            Severity.WARNING,
-            "upgrades",
-            "Deleted controllers stay registered below metadata.version 4.4, also after a rollback. Kafka then refuses a metadata.version above their release.",
-            "At the next upgrade, briefly run an empty controller of the newer release under each deleted id. The aftercare item old-controllers has the steps.");
+    private static final Finding REGISTERED_CONTROLLERS = GeneralWarning.REGISTERED_CONTROLLERS.toFinding(
+            "Deleted controllers stay registered below metadata.version 4.4, also after a rollback. Kafka then refuses a metadata.version above their release.");
 
     private static final Finding KAFKA_4 = new Finding(
             Severity.NOTE,

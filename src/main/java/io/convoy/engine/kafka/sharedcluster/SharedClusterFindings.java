@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.partitions.ReassignmentConcurrency;
 import io.convoy.engine.kafka.reassignment.ReassignmentPreview;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.GeneralWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,25 +63,18 @@ final class SharedClusterFindings {
     }
 
     private static Finding acksWarning() {
-        return new Finding(
-                Finding.Severity.WARNING,
-                "acks",
+        return GeneralWarning.LEADER_CHANGES.toFinding(
                 "Every partition changes its leader, and producers with acks=1 or acks=0 can lose records at each change"
                         + " without an error. acks=1 is the default of Java clients before 3.0. Brokers do not report a"
-                        + " producer's acks, and the loss does not show in offsets.",
-                "Have every producer that must not lose records use acks=all before partitions move.");
+                        + " producer's acks, and the loss does not show in offsets.");
     }
 
     private static Finding reachabilityWarning(SharedClusterMigration migration) {
-        return new Finding(
-                Finding.Severity.WARNING,
-                "network",
+        return GeneralWarning.EARLY_USE_OF_NEW_BROKERS.toFinding(
                 "Clients use the brokers of " + migration.nodes().destination().name()
                         + " as soon as the first partition moves, long before the cutover. A client that cannot reach,"
                         + " resolve and trust them stops until Convoy has moved the leaders back. Convoy can miss clients that"
-                        + " are rarely active, consumers without a group and producers without idempotence.",
-                "Before the run, check firewalls, name resolution and trust stores from every client network. Watch"
-                        + " the applications while partitions move, and roll back if they fail.");
+                        + " are rarely active, consumers without a group and producers without idempotence.");
     }
 
     private static Finding clientsNote(SharedClusterMigration migration) {

@@ -3,6 +3,7 @@ package io.convoy.migration.plan.document;
 import io.convoy.common.base.Texts;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.GeneralWarning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,10 +85,6 @@ public final class PlanRisks {
         }
     }
 
-    /** The beginnings of the warnings that every shared Kafka cluster gets. Warnings about observed clients have the same subjects. */
-    private static final List<String> GENERAL_MESSAGES = List.of(
-            "Every partition changes its leader", "Clients use the brokers of", "Deleted controllers stay registered");
-
     /** These keyspaces hold only Cassandra's traces and the status of its own operations. */
     private static final Set<String> GENERAL_SUBJECTS = Set.of("keyspace system_traces", "keyspace system_distributed");
 
@@ -111,8 +108,7 @@ public final class PlanRisks {
     }
 
     private static boolean isGeneral(Finding finding) {
-        return GENERAL_SUBJECTS.contains(finding.subject())
-                || GENERAL_MESSAGES.stream().anyMatch(finding.message()::startsWith);
+        return GENERAL_SUBJECTS.contains(finding.subject()) || GeneralWarning.includes(finding);
     }
 
     static List<String> describe(ChangePlan plan) {
