@@ -114,6 +114,12 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
         return brokers;
     }
 
+    /** Returns whether the first replicas were added, so that they only have to catch up again. */
+    boolean isAlreadyAdded() {
+        return !current.reportedReplicas().isBeingReassigned()
+                && current.reportedReplicas().assigned().equals(replicasAfterAdd());
+    }
+
     /** Returns the target's replicas that do not exist yet or are still being added. */
     List<BrokerId> missingReplicas() {
         List<BrokerId> existing = replicas().existing();

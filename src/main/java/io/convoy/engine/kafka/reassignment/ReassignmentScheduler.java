@@ -380,7 +380,11 @@ public final class ReassignmentScheduler {
         void startPhase(PartitionTransition transition, Phase phase) {
             occupySlots(transition, phase);
             switch (phase) {
-                case ADD -> toAdd.put(transition.id(), transition.replicasAfterAdd());
+                case ADD -> {
+                    if (!transition.isAlreadyAdded()) {
+                        toAdd.put(transition.id(), transition.replicasAfterAdd());
+                    }
+                }
                 case ELECT -> toElect.put(transition.id(), transition.targetLeader());
                 case FINISH -> toFinish.put(transition.id(), transition.target());
             }

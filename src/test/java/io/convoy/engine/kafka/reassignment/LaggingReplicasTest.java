@@ -39,6 +39,16 @@ class LaggingReplicasTest {
     }
 
     @Test
+    void aNewReplicaThatHasFallenBehindIsNotRequestedAgain() {
+        PartitionTransition transition = transition(brokerIds(11, 1, 2), brokerIds(1, 2), brokerIds());
+
+        assertThat(transition.nextPhase()).contains(ReassignmentOperation.Phase.ADD);
+        assertThat(transition.isAlreadyAdded()).isTrue();
+        assertThat(transition(brokerIds(1, 2), brokerIds(1, 2), brokerIds()).isAlreadyAdded())
+                .isFalse();
+    }
+
+    @Test
     void theLastCopiesContinueWhenTheNewLeaderHasRestarted() {
         assertThat(transition(brokerIds(11, 12, 1, 2), brokerIds(1, 2), brokerIds(12), 1, 2)
                         .isInProgress())
