@@ -4,6 +4,7 @@ import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.model.AddressOrder;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.ring.ClusterConfiguration;
+import io.convoy.engine.cassandra.ring.SchemaAgreement;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.inventory.model.Access;
 import io.convoy.migration.plan.model.Finding;
@@ -137,9 +138,8 @@ public final class RingChecks {
         return Stream.of(PreflightCheck.blocker(
                 "schema",
                 "The nodes hold " + nodesByVersion.size() + " schema versions: " + versions + ".",
-                "Plan again in a minute. If they still differ, run 'nodetool reloadlocalschema' or restart the"
-                        + " differing nodes, one at a time. Replication can change only when all nodes have the same"
-                        + " schema."));
+                "Replication can change only when all nodes have the same schema. Plan again in a minute. "
+                        + SchemaAgreement.REMEDY + "."));
     }
 
     /**
