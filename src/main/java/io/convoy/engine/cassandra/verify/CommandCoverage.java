@@ -1,6 +1,9 @@
 package io.convoy.engine.cassandra.verify;
 
+import io.convoy.common.base.Digest;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Ties the indexes of a keyspace's repair commands to token ranges and host ids. A large ring has 30,000 ranges, which
@@ -14,5 +17,14 @@ import java.util.List;
 record CommandCoverage(String ring, String work, String ranges, List<String> hosts) {
     CommandCoverage {
         hosts = List.copyOf(hosts);
+    }
+
+    /** Returns the value of {@link #ranges}. Each node's address is replaced by a name that outlasts it. */
+    static String digestRanges(List<RepairCommand> commands, UnaryOperator<String> toName) {
+        return Digest.of(commands.stream()
+                        .map(command -> command.ranges()
+                                + command.nodes().stream().map(toName).sorted().collect(Collectors.joining()))
+                        .collect(Collectors.joining()))
+                .brief();
     }
 }

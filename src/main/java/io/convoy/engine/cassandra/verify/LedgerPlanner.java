@@ -144,15 +144,10 @@ record LedgerPlanner(
     }
 
     private CommandCoverage describeCoverage(List<RepairCommand> commands, List<Peer> hosts) {
-        UnaryOperator<String> toPosition = mapToPositions(hosts);
-        String ranges = commands.stream()
-                .map(command -> command.ranges()
-                        + command.nodes().stream().map(toPosition).sorted().collect(Collectors.joining()))
-                .collect(Collectors.joining());
         return new CommandCoverage(
                 snapshot.ring().fingerprint(),
                 describeWork(),
-                Digest.of(ranges).brief(),
+                CommandCoverage.digestRanges(commands, mapToPositions(hosts)),
                 hosts.stream().map(LedgerPlanner::digestHostId).toList());
     }
 

@@ -165,20 +165,11 @@ public final class Pulls {
                 .flatMap(KeyspaceRepairProgress::coverage)
                 .filter(coverage -> coverage.work().equals(fingerprint))
                 .map(CommandCoverage::ranges)
-                .orElseGet(() -> digestByHostIds(commands, hostIds));
+                .orElseGet(() ->
+                        CommandCoverage.digestRanges(commands, address -> hostIds.getOrDefault(address, address)));
         RepairLedger ledger = new RepairLedger(digest, size, commands, job.progress());
         ledger.setCoverage(new CommandCoverage(snapshot.ring().fingerprint(), fingerprint, digest, List.of()));
         return ledger;
-    }
-
-    private static String digestByHostIds(List<RepairCommand> commands, Map<String, String> hostIds) {
-        return Digest.of(commands.stream()
-                        .map(command -> command.nodes().stream()
-                                        .map(hostIds::get)
-                                        .sorted()
-                                        .toList() + " " + command.ranges())
-                        .collect(Collectors.joining()))
-                .brief();
     }
 
     /**
