@@ -51,6 +51,16 @@ public record GateWaits(boolean waivesNewBrokers, boolean waivesPointOfNoReturn)
         return waivesPointOfNoReturn && StepRole.MOVES_CLIENTS_VISIBLY.matches(step) ? Wait.CLIENTS : Wait.ANSWER;
     }
 
+    /** Returns how long a waived point of no return keeps the way back open, because the plan's quiet time only follows it. */
+    public Optional<Duration> findAddedQuietTime(List<PlannedStep> steps, int gate) {
+        return waivesPointOfNoReturn && steps.get(gate).apply() instanceof GeneralStep.PointOfNoReturn
+                ? steps.stream()
+                        .skip(gate)
+                        .flatMap(step -> step.apply().findQuietTime().stream())
+                        .max(Duration::compareTo)
+                : Optional.empty();
+    }
+
     /**
      * Returns the index of the earlier step at whose start a gate's question is asked, so that the wait for its answer
      * overlaps the steps between them. A point of no return is asked once the last clients have moved. If their cutover has its own

@@ -57,7 +57,7 @@ public record EstimatedStep(
         // People stand by while their clients are down.
         StepTime time = downtime.isPresent() && downtime.get().stop() < index
                 ? StepTime.ofWork(step.expected())
-                : estimateTime(step, asksPeople(steps, index, gates));
+                : estimateTime(step, asksPeople(steps, index, gates), gates.findAddedQuietTime(steps, index));
         return new EstimatedStep(
                 step.id().value(),
                 step.phase(),
@@ -70,9 +70,12 @@ public record EstimatedStep(
                 downtime);
     }
 
-    private static StepTime estimateTime(PlannedStep step, boolean asksPeople) {
-        Optional<Duration> quietTime = step.apply().findQuietTime().or(() -> Optional.of(step.expected())
-                .filter(any -> PRETENDED_WATCHES.contains(step.apply().shownTag())));
+    private static StepTime estimateTime(PlannedStep step, boolean asksPeople, Optional<Duration> addedQuietTime) {
+        Optional<Duration> quietTime = step.apply()
+                .findQuietTime()
+                .or(() -> addedQuietTime)
+                .or(() -> Optional.of(step.expected())
+                        .filter(any -> PRETENDED_WATCHES.contains(step.apply().shownTag())));
         boolean onlyWaits = quietTime.isPresent() || step.apply().waitsForOperator();
         return new StepTime(
                 asksPeople,

@@ -18,11 +18,17 @@ import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.execution.store.RunReport.StepReport;
 import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.DataWork;
+import io.convoy.migration.plan.model.GateWaits;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.SamplePlans;
+import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.plan.model.Undo;
 import io.convoy.migration.plan.review.InventedCluster;
 import io.convoy.migration.plan.review.InventedClusterPlanner;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.document.ProgramSerializer;
+import io.convoy.program.rules.estimate.EstimatedStep;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.rules.windows.OpenTimes;
@@ -154,6 +160,25 @@ class MoveDatesTest {
                         TimeUse.PEOPLE,
                         scenarioOf(slow, cassandra("large", 60, "110TiB", WAIVED), DurationCalibration.AS_EXPECTED)))
                 .isEqualTo(Duration.ofDays(5));
+    }
+
+    @Test
+    void theWaiverAddsAQuietTimeBeforeMirrorMakersPointOfNoReturn() {
+        List<PlannedStep> steps = List.of(
+                SamplePlans.step("010-gate", new GeneralStep.PointOfNoReturn("Sure?"), Undo.none("Final")),
+                SamplePlans.step(
+                        "020-quiet", new TwoClusterStep.AwaitQuiet("old", Duration.ofDays(1)), Undo.none("Final")));
+
+        assertThat(EstimatedStep.listOf(steps, new GateWaits(false, true))
+                        .get(0)
+                        .time()
+                        .delay())
+                .isEqualTo(Duration.ofDays(1));
+        assertThat(EstimatedStep.listOf(steps, GateWaits.WITHOUT_WAIVERS)
+                        .get(0)
+                        .time()
+                        .delay())
+                .isZero();
     }
 
     @Test
