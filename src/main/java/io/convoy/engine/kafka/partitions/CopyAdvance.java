@@ -30,7 +30,7 @@ record CopyAdvance(Instant at, int workHash, Instant sampledAt, Optional<Long> l
         }
         long lag = lagReader.get().orElse(Long.MAX_VALUE);
         return lag < leastLag.orElse(Long.MAX_VALUE)
-                ? new CopyAdvance(leastLag.isPresent() ? now : at, workHash, now, Optional.of(lag))
+                ? new CopyAdvance(now, workHash, now, Optional.of(lag))
                 : new CopyAdvance(at, workHash, now, leastLag);
     }
 }
