@@ -24,6 +24,7 @@ import com.tngtech.archunit.library.cycle_detection.Cycle;
 import com.tngtech.archunit.library.cycle_detection.CycleDetector;
 import com.tngtech.archunit.library.cycle_detection.Edge;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
 import java.net.URL;
@@ -149,6 +150,13 @@ class ArchitectureTest {
                 .isNotEmpty()
                 .allMatch(call -> call.getOrigin().getName().equals("<clinit>")
                         || call.getOriginOwner().isEquivalentTo(NoteKey.class));
+    }
+
+    /** An engine declares its proofs on their keys, and asks its position or its notes what may have happened. */
+    @Test
+    void noEngineHandlesARestoreItself() {
+        assertThat(findDependencies((from, to) -> isIn(from, "engine") && to.isEquivalentTo(RestoredRecord.class)))
+                .isEmpty();
     }
 
     @Test

@@ -260,10 +260,6 @@ public final class SimulatedConvoy {
             if (!isBeingPolled && needsObservation()) {
                 get(Runner.class).observe(id());
             }
-            Object reporter = get(beans.findType("ForgottenLeaseReporter"));
-            for (Object run : (List<?>) StandIns.call(reporter, "listUncomparedRuns")) {
-                monitor(() -> StandIns.call(reporter, "report", run));
-            }
             for (LeaseKind<?> kind : beans.list(LeaseKind.class)) {
                 if (!kind.listClusters().isEmpty()) {
                     monitor(() -> get(LeaseReconciler.class).reconcile(kind, entry()));
@@ -275,7 +271,7 @@ public final class SimulatedConvoy {
     /** The server observes a resting run every minute. That finds the leases that a backup lacks, and renews that of a repair. */
     private boolean needsObservation() {
         RunNotes notes = get(NoteStore.class).open(id());
-        return (state().isDriven() && RestoredRecord.awaitsComparison(notes))
+        return RestoredRecord.awaitsComparison(notes)
                 || FreezeCycle.find(notes, FreezeCycle.REPAIRS)
                         .filter(cycle -> cycle.isLeasedAt(VirtualTime.now()))
                         .isPresent();

@@ -72,11 +72,15 @@ public final class OnCallOperator {
         return true;
     }
 
-    /** During a hold, {@code convoy explain} shows how a restored run differs from its cluster only as a condition. */
+    /** While it rests, {@code convoy explain} shows how a restored run differs from its cluster only as a condition. */
     private boolean followRestoreConditions() {
         return convoy.get(RunService.class).find(convoy.id()).orElseThrow().conditions().list().stream()
                 .filter(condition -> condition.code().equals(RunCode.RESTORED_RUN_DIFFERS.name()))
-                .anyMatch(condition -> world.followRemedy(condition.text(), convoy));
+                .map(condition -> {
+                    convoy.get(Trace.class).record("the operator reads: " + condition.text());
+                    return world.followRemedy(condition.text(), convoy);
+                })
+                .reduce(false, Boolean::logicalOr);
     }
 
     private void abandon() {

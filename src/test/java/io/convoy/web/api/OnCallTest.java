@@ -166,7 +166,10 @@ class OnCallTest {
     void aResponderCannotAcceptARestoredDatabase() {
         QuarkusTransaction.requiringNew().run(() -> {
             Run run = runs.findRun(id).orElseThrow();
-            runs.writeState(run, ((RunState.Active) run.state()).stoppedByRestore("restored"), run.changedAt());
+            runs.writeState(run, ((RunState.Active) run.state()).needsAttention("restored"), run.changedAt());
+            JsonNotes opened = notes.open(id);
+            new RestoredRecord(Instant.EPOCH, false).saveTo(opened);
+            notes.save(id, opened);
         });
 
         assertThat(retryAs("responder").<String>path("missing")).isEqualTo("move.start");

@@ -7,7 +7,6 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.notes.ImmutableNote;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +39,8 @@ public record LossLog(
         List<LossEvent> events)
         implements ImmutableNote {
 
-    private static final NoteKey<LossLog> KEY = new NoteKey<>("loss-log", LossLog.class);
+    private static final NoteKey<LossLog> KEY =
+            new NoteKey<>("loss-log", LossLog.class).holdingProofs(LossLog::withGapUntil);
 
     public LossLog {
         nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
@@ -80,9 +80,7 @@ public record LossLog(
         LossLog before = find(notes).orElseGet(() -> begin(notes, reading, ring)
                 .withEvents(LegacyFailures.listIn(notes))
                 .record(notes, Cause.UNRECORDED, "", ""));
-        if (RestoredRecord.invalidates(before.at, notes)) {
-            before = before.withEvents(List.of(LossEvent.of(Cause.UNRECORDED, "", "", reading.at())));
-        }
+
         LossLog after = before.withReading(reading, ring);
         LossLog log = after.withEvents(
                 new ReadingComparison(before, after, OutageWatch.load(notes, reading.at())).listEvents());
@@ -234,6 +232,12 @@ public record LossLog(
             }
         }
         return new LossLog(since, now, members, written, copiedAt, events);
+    }
+
+    /** A log that ends before the time cannot prove that nothing has happened since. */
+    private Optional<LossLog> withGapUntil(Instant time) {
+        return Optional.of(
+                at.isBefore(time) ? withEvents(List.of(LossEvent.of(Cause.UNRECORDED, "", "", time))) : this);
     }
 
     private LossLog withEvents(List<LossEvent> added) {

@@ -10,7 +10,6 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -132,10 +131,7 @@ final class LossWatcher implements RunWatcher {
         HintLossSnapshot reading =
                 NodeHintCounts.takeSnapshot(nodes, ring.addresses(), context.now(), connections.executor());
         if (LossLog.find(context.notes()).isEmpty()
-                && !RestoredRecord.existsIn(context.notes())
-                && position.completedSteps(CassandraStep.FreezeSchema.class)
-                        .findAny()
-                        .isEmpty()) {
+                && !position.mayHavePassed(CassandraStep.FreezeSchema.class::isInstance, context.notes())) {
             LossLog.begin(context.notes(), reading, ring);
         } else {
             LossLog.observe(context.notes(), reading, ring);

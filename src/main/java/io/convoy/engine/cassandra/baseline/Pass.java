@@ -63,6 +63,10 @@ public record Pass(
                 keyspace, isLast, reason, events, tables, usesAllSources, bytesPerNode, openedAt, Optional.of(ended));
     }
 
+    Pass asNotLast() {
+        return new Pass(keyspace, false, reason, events, tables, usesAllSources, bytesPerNode, openedAt, result);
+    }
+
     public boolean coversKeyspace() {
         return tables.isEmpty() && result.isPresent();
     }

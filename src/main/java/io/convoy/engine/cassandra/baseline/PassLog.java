@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 /** All passes of one flow, the oldest first. Each change also updates their table in the run's evidence. */
 public record PassLog(WriteFlow flow, List<Pass> passes) implements ImmutableNote {
 
-    private static final NoteKey<PassLog> KEY = new NoteKey<>("passes", PassLog.class);
+    private static final NoteKey<PassLog> KEY =
+            new NoteKey<>("passes", PassLog.class).holdingProofs(PassLog::withoutProofsBefore);
 
     public PassLog {
         passes = List.copyOf(passes);
@@ -75,6 +76,17 @@ public record PassLog(WriteFlow flow, List<Pass> passes) implements ImmutableNot
         return sentences.isEmpty()
                 ? List.of("No pass from " + flow.origin() + " was due")
                 : List.copyOf(sentences.values());
+    }
+
+    /** What an unfinished pass has pulled may be gone, and clients may have returned after a last pass. */
+    private Optional<PassLog> withoutProofsBefore(Instant time) {
+        return Optional.of(new PassLog(
+                flow,
+                passes.stream()
+                        .filter(pass ->
+                                pass.result().isPresent() || !pass.openedAt().isBefore(time))
+                        .map(pass -> pass.openedAt().isBefore(time) ? pass.asNotLast() : pass)
+                        .toList()));
     }
 
     private void save(StepContext context) {

@@ -1,7 +1,6 @@
 package io.convoy.engine.cassandra.clients;
 
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -79,13 +78,12 @@ final class NewDatacenterClientTracker {
 
     /**
      * Returns whether the run is rolling back before the new datacenter's data was verified. Returns false for a run
-     * started by an earlier Convoy release, which did not record the verification, and for a restored run.
+     * started by an earlier Convoy release, which did not record the verification.
      */
     boolean isRolledBackUnverified() {
         return context.direction() == RunState.Direction.BACK
                 && findLog().isPresent()
-                && !isVerified()
-                && !RestoredRecord.existsIn(context.notes());
+                && !context.notes().mayHaveStored(verifiedKey());
     }
 
     void markVerified() {

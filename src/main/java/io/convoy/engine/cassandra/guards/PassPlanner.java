@@ -8,7 +8,6 @@ import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.preflight.WorkRates;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
@@ -148,7 +147,6 @@ final class PassPlanner {
                 losses.observe(),
                 PassLog.load(context.notes(), flow),
                 PlanQueries.findPassBudget(position.plan()).orElse(VerifyDatacenter.PASS_BUDGET),
-                RestoredRecord.findTime(context.notes()),
                 position.direction() == Direction.FORWARD
                         && position.startedSteps(ProveNoClients.class)
                                 .noneMatch(proof -> proof.datacenter().equals(flow.origin())));

@@ -25,11 +25,9 @@ import java.util.stream.Stream;
  *   <li>When the clients have left, one pass always runs. Later events get another budget.
  * </ol>
  *
- * @param restoredAt a last pass from before a restore of Convoy's database proves nothing, because clients may have returned
  * @param hasOriginClients whether clients still run there. A node that has looked idle may then have written just before it failed.
  */
-record PassRule(
-        LossLog losses, PassLog passes, Duration budget, Optional<Instant> restoredAt, boolean hasOriginClients) {
+record PassRule(LossLog losses, PassLog passes, Duration budget, boolean hasOriginClients) {
 
     /** What the caller is about to allow. */
     enum Occasion {
@@ -96,8 +94,7 @@ record PassRule(
     }
 
     Optional<Instant> findLastPassStart(String keyspace) {
-        return passes.findCoveredUpTo(keyspace, Pass::isLast)
-                .filter(start -> restoredAt.filter(start::isBefore).isEmpty());
+        return passes.findCoveredUpTo(keyspace, Pass::isLast);
     }
 
     /** Once as many nodes are lost as there are replicas, a replacement may have had no neighbour to stream from. */

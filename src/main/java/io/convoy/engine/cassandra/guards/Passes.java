@@ -10,7 +10,6 @@ import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.rebuild.TableReset;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -92,10 +91,9 @@ final class Passes {
 
     /** What such a pass has pulled so far may be gone. */
     private boolean isOutdated(Pass pass, WriteFlow flow) {
-        return RestoredRecord.invalidates(pass.openedAt(), context.notes())
-                || TableReset.listTimes(context.notes(), flow.destination()).entrySet().stream()
-                        .anyMatch(table -> table.getKey().startsWith(pass.keyspace() + ".")
-                                && table.getValue().isAfter(pass.openedAt()));
+        return TableReset.listTimes(context.notes(), flow.destination()).entrySet().stream()
+                .anyMatch(table -> table.getKey().startsWith(pass.keyspace() + ".")
+                        && table.getValue().isAfter(pass.openedAt()));
     }
 
     private Optional<Outcome> open(List<PassRequest> requests) {

@@ -5,7 +5,7 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.notes.BegunDeletion;
-import io.convoy.migration.execution.notes.RestoredRecord;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The removal of one keyspace's replicas from a datacenter: from the old one after the point of no return, or from the
@@ -95,14 +96,14 @@ record ReplicaRemoval(
     /**
      * Lists the replica removals that the step has yet to make and that first need a check that the remaining
      * datacenter has all data. A rollback removes a new datacenter without that check if its data was never verified.
-     * Such a datacenter differs from the old one anyway, and no client was directed to it. The record of a restored run
-     * cannot show that, and no record excuses the removal of the only copy, or one after a {@link SourceOutage}.
+     * Such a datacenter differs from the old one anyway, and no client was directed to it. No
+     * record excuses the removal of the only copy, or one after a {@link SourceOutage}.
      */
     static List<ReplicaRemoval> listPending(
             Step step, Position position, StepContext context, GuardClusterAccess clusterAccess) {
-        int furthestStep = position.direction() == Direction.BACK
-                ? clusterAccess.findFurthestStep(context.run())
-                : position.step();
+        Position furthest = position.direction() == Direction.BACK
+                ? new Position(position.plan(), clusterAccess.findFurthestStep(context.run()), Direction.FORWARD)
+                : position;
         List<ReplicaRemoval> plannedRemovals = listPlanned(step, position).stream()
                 .filter(removal -> !DatacenterDependencies.isLossAccepted(
                         context.notes(), removal.keyspace, removal.leavingDatacenter))
@@ -116,20 +117,17 @@ record ReplicaRemoval(
                 .filter(removal ->
                         layout.countReplicas(removal.keyspace, removal.leavingDatacenter) > removal.replicasLeft)
                 .toList();
-        if (!RestoredRecord.existsIn(context.notes())
-                && pending.stream()
-                        .anyMatch(removal -> removal.removesOnlyCopy(layout)
-                                && !removal.wasOpenedToClients(position.plan(), furthestStep))) {
+        if (pending.stream()
+                .anyMatch(removal ->
+                        removal.removesOnlyCopy(layout) && !removal.mayHaveClients(furthest, context.notes()))) {
             // The cluster contradicts the record. Without the note, adding empty replicas would end the checks.
-            new RestoredRecord(context.now(), true).saveTo(context.notes());
+            context.notes().markIncomplete(context.now());
         }
-        boolean isRestored = RestoredRecord.existsIn(context.notes());
         boolean hasBegun = BegunDeletion.exists(context.notes(), context.step());
         return pending.stream()
                 .filter(removal -> removal.removesOnlyCopy(layout)
                         || (!hasBegun
-                                && (isRestored
-                                        || removal.wasOpenedToClients(position.plan(), furthestStep)
+                                && (removal.mayHaveClients(furthest, context.notes())
                                         || new SourceOutage(clusterAccess, layout, context).affects(removal))))
                 .toList();
     }
@@ -142,13 +140,16 @@ record ReplicaRemoval(
      * Returns whether clients may have been directed to the new datacenter. This is the case once the run has passed
      * all steps that compare that datacenter's data with the old one for the first time.
      *
-     * @param furthestStep the index of the last step that the run has started
+     * @param furthest the last step that the run has started
      */
-    private boolean wasOpenedToClients(ChangePlan plan, int furthestStep) {
-        return PlanQueries.findStepsFrom(plan, furthestStep, VerifyDatacenter.class)
-                .noneMatch(comparison -> (comparison.purpose() == VerifyDatacenter.Purpose.AFTER_COPY
-                                || (comparison.equals(initialComparison) && isBeforeCutover(plan, furthestStep)))
-                        && comparison.datacenter().equals(initialComparison.datacenter()));
+    private boolean mayHaveClients(Position furthest, RunNotes notes) {
+        ChangePlan plan = furthest.plan();
+        return IntStream.range(0, plan.steps().size())
+                .filter(index -> plan.steps().get(index).apply() instanceof VerifyDatacenter comparison
+                        && comparison.datacenter().equals(initialComparison.datacenter())
+                        && (comparison.purpose() == VerifyDatacenter.Purpose.AFTER_COPY
+                                || (comparison.equals(initialComparison) && isBeforeCutover(plan, furthest.step()))))
+                .allMatch(index -> furthest.mayHaveReached(index + 1, notes));
     }
 
     /**

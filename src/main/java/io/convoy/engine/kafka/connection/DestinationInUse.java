@@ -19,4 +19,8 @@ public record DestinationInUse() {
     public static boolean isRecordedIn(RunNotes notes) {
         return notes.find(KEY).isPresent();
     }
+
+    public static boolean mayBeRecordedIn(RunNotes notes) {
+        return notes.mayHaveStored(KEY);
+    }
 }

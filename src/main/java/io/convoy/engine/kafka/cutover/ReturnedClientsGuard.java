@@ -10,7 +10,6 @@ import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -46,7 +45,8 @@ public class ReturnedClientsGuard implements DeletionGuard {
     private static final Duration CLEARANCE_VALIDITY = Duration.ofSeconds(30);
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
-    private static final NoteKey<Clearance> NOTE_KEY = new NoteKey<>("kafka-clients/clearance", Clearance.class);
+    private static final NoteKey<Clearance> NOTE_KEY =
+            new NoteKey<>("kafka-clients/clearance", Clearance.class).holdingProof(Clearance::at);
 
     /**
      * The time of the latest check that found no client depending on the old brokers, and the ids of the old brokers
@@ -96,8 +96,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         LeaveClients cutover = findCutover(step, position).orElseThrow();
-        Optional<Clearance> clearance =
-                context.notes().find(NOTE_KEY).filter(last -> !RestoredRecord.invalidates(last.at(), context.notes()));
+        Optional<Clearance> clearance = context.notes().find(NOTE_KEY);
         if (clearance
                 .filter(last -> last.at().plus(CLEARANCE_VALIDITY).isAfter(context.now()))
                 .isPresent()) {

@@ -12,7 +12,6 @@ import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.twoclusters.OwnedAcls;
 import io.convoy.engine.kafka.twoclusters.TenantAcls;
 import io.convoy.engine.kafka.twoclusters.WithheldGrants;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -125,7 +124,7 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
         names.addAll(owned.pending());
         List<String> left = new ArrayList<>(
                 destination.withAdmin(TenantAdmin::new).describeTopics(names).keySet());
-        if (RestoredRecord.existsIn(context.notes())) {
+        if (!context.notes().isComplete()) {
             left.addAll(listUnrecordedAcls(destination, context));
         }
         String deleted = "The topics and ACLs that this run created are gone from " + step.datacenter()

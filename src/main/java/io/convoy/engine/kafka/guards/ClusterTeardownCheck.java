@@ -2,7 +2,6 @@ package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -36,7 +35,8 @@ import java.util.function.Supplier;
  */
 record ClusterTeardownCheck(ProvisionerSelector provisioners) {
 
-    private static final NoteKey<StoredProof> KEY = new NoteKey<>("kafka/teardown", StoredProof.class);
+    private static final NoteKey<StoredProof> KEY =
+            new NoteKey<>("kafka/teardown", StoredProof.class).holdingProof(StoredProof::at);
     private static final Duration IMMEDIATE_RECHECK = Duration.ofMillis(100);
 
     /**
@@ -72,9 +72,7 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
                 .map(Map.Entry::getKey)
                 .toList();
         NoteKey<StoredProof> key = KEY.child(step.datacenter());
-        Optional<StoredProof> stored = context.notes()
-                .find(key)
-                .filter(storedProof -> !RestoredRecord.invalidates(storedProof.at(), context.notes()));
+        Optional<StoredProof> stored = context.notes().find(key);
         Optional<StoredProof> proofInUse = stored.filter(
                         storedProof -> !runningNodeNames.containsAll(storedProof.runningNodes()))
                 .filter(storedProof -> storedProof.wasUsed()
@@ -112,10 +110,10 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
                         "The proof for " + step.datacenter() + " holds and is being stored", IMMEDIATE_RECHECK));
     }
 
-    /** Returns whether the step may have stopped the datacenter's brokers. A restored run can have forgotten that it deleted them. */
+    /** Returns whether the step may have stopped the datacenter's brokers. If its proof may be lost, the nodes show that. */
     boolean hasBegun(Step step, String datacenter, StepContext context) {
         return hasProof(datacenter, context.notes())
-                || (RestoredRecord.existsIn(context.notes())
+                || (context.notes().mayHaveStored(KEY.child(datacenter))
                         && step instanceof RetireNodes retire
                         && areAllAbsent(readStates(retire, context)));
     }

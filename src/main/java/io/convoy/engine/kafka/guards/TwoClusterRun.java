@@ -8,7 +8,6 @@ import io.convoy.engine.kafka.twoclusters.AccessDiff;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Position;
@@ -50,11 +49,10 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
     /**
      * Returns whether the new cluster may hold data. The run records this once it has seen the new cluster working.
      * Older Convoy releases did not record it, so the result is always true for their plans. Those plans have no {@code
-     * MeasureOffsets} step. A restored run may have lost the note.
+     * MeasureOffsets} step.
      */
     static boolean mayDestinationHoldData(ChangePlan plan, RunNotes notes) {
-        return DestinationInUse.isRecordedIn(notes)
-                || RestoredRecord.existsIn(notes)
+        return DestinationInUse.mayBeRecordedIn(notes)
                 || findFirst(plan, KafkaStep.MeasureOffsets.class).isEmpty();
     }
 
@@ -120,9 +118,7 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
     /** Returns whether the run no longer follows the source, because its brokers may be stopping or the move has left it. */
     static boolean hasLeft(String source, Position position, RunNotes notes) {
         return ClusterTeardownCheck.hasProof(source, notes)
-                || position.completedSteps(TwoClusterStep.LeaveSource.class)
-                        .findAny()
-                        .isPresent();
+                || position.completedSteps().stream().anyMatch(step -> givesUp(step, source));
     }
 
     static boolean stopsMirror(Step step) {

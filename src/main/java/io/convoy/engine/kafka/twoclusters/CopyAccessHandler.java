@@ -6,7 +6,6 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.condition.RunCode;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -57,10 +56,10 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
             return Outcome.waiting(changes.get(), POLL_INTERVAL);
         }
         // This step's question does not cover revoked entries, so the next gate asks for them by name.
-        // After a restore, any surplus may be the run's own copy of one.
-        boolean isRestored = RestoredRecord.existsIn(context.notes());
+        // Without a complete record, any surplus may be the run's own copy of one.
+
         List<StepObjection> differences = diff.listObjections().stream()
-                .filter(objection -> !(isRestored && diff.isOnlyInDestination(objection.name())))
+                .filter(objection -> context.notes().isComplete() || !diff.isOnlyInDestination(objection.name()))
                 .filter(objection -> !diff.isRevokedExport(objection.name()))
                 .toList();
         List<String> manualActions = listManualActions(step, differences, diff.required());

@@ -7,8 +7,8 @@ import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.DrainTopics;
@@ -50,11 +50,12 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
                 EndOffsets.observe(step.datacenter(), drain.consumption().logs(), drain.listDrainedTopics(), context);
         Duration quietTime = endOffsets.quietDuration(context.now());
         Map<String, String> lags = GroupWaivers.withoutWaived(drain.describeLags(), context);
-        String advice = RestoredRecord.existsIn(context.notes())
+        String advice = context.direction() == RunState.Direction.BACK
                         && !endOffsets
                                 .listChangedWithin(step.apart(), context.now())
                                 .isEmpty()
-                ? ". If producers were moved to " + step.datacenter() + " after the backup of this run, move them back"
+                ? ". If producers still write to " + step.datacenter()
+                        + ", stop them, or move them back if their order does not matter"
                 : "";
         if (lags.isEmpty()) {
             return quietTime.compareTo(step.apart()) >= 0

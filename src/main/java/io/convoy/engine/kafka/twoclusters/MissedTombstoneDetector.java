@@ -6,7 +6,6 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,8 +69,8 @@ final class MissedTombstoneDetector {
     Result detect(Map<String, TopicHistory> histories, boolean isInitialCopy) {
         // A restored run may find copies whose history it has lost.
         Watermarks previous = notes.find(KEY)
-                .orElseGet(() -> new Watermarks(
-                        RestoredRecord.existsIn(notes) ? Instant.EPOCH : now, Map.of(), Optional.empty()));
+                .orElseGet(() ->
+                        new Watermarks(notes.mayHaveStored(KEY) ? Instant.EPOCH : now, Map.of(), Optional.empty()));
         unfinished = previous.unfinished();
         Predicate<TopicDefinition> isReleased = TopicOwnership.loadReleaseFilter(notes);
         for (TopicDefinition topic : reading.compactedTopics().values()) {

@@ -2,7 +2,6 @@ package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.List;
@@ -41,7 +40,7 @@ public record OwnedAcls(Set<String> names) {
     public static Predicate<AclBinding> loadPossibleFilter(Set<AclBinding> required, StepContext context) {
         Predicate<AclBinding> isRecorded = load(context.notes())::contains;
         return ExistingTarget.of(context.cluster())
-                .filter(target -> RestoredRecord.existsIn(context.notes()))
+                .filter(target -> !context.notes().isComplete())
                 .map(target -> TenantAcls.ofRun(target, required, context.notes()))
                 .map(moved -> isRecorded.or(acl -> moved.belongsToMove(acl.pattern())))
                 .orElse(isRecorded);

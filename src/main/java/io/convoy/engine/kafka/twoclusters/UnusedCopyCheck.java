@@ -12,7 +12,6 @@ import io.convoy.engine.kafka.offsets.MirrorRoute;
 import io.convoy.engine.kafka.offsets.OwnRecordScanner;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.List;
@@ -44,10 +43,10 @@ record UnusedCopyCheck(MirrorRoute route, MirrorReading reading, StepContext con
         });
     }
 
-    /** A restored run may have forgotten a release. */
+    /** Only a complete record shows that the topic was never released. */
     private boolean isOwnedBySource(String topic, String copy, RepeatedCopies.Cause cause) {
         RunNotes notes = context.notes();
-        return !RestoredRecord.existsIn(notes)
+        return notes.isComplete()
                 && !isKeptByWaiver(topic)
                 && !OwnedTopics.load(notes).borrowed().contains(copy)
                 && !TopicOwnership.mayClientsUseCopy(topic, notes)

@@ -64,11 +64,11 @@ class DriftLedger {
                 .map(plan -> new WatchedRun(run, Position.of(run, plan))));
     }
 
-    /** Returns the plan of a run that needs attention. A restored run is left out, because its position may be wrong. */
+    /** Returns the plan of a run that needs attention. */
     @Transactional
     Optional<ChangePlan> findPlanOfFailedRun(RunId id) {
         return store.findRun(id)
-                .filter(run -> run.state() instanceof RunState.NeedsAttention stop && !stop.isRestored())
+                .filter(run -> run.state() instanceof RunState.NeedsAttention)
                 .flatMap(plans::findReadablePlan);
     }
 

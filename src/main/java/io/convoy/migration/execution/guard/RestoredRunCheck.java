@@ -2,6 +2,7 @@ package io.convoy.migration.execution.guard;
 
 import io.convoy.common.base.Texts;
 import io.convoy.common.database.DatabaseFailure;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.RestoredRecord;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * preconditions, some of which change the cluster.
  */
 @Singleton
-final class RestoredRunCheck implements StepPrecondition {
+public final class RestoredRunCheck implements StepPrecondition {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
 
@@ -61,9 +62,35 @@ final class RestoredRunCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
+        if (position.step() > 0 && position.findCurrentStep().isEmpty()) {
+            // A rollback is compared at its next undo, which may explain more, or else at its end.
+            return Optional.empty();
+        }
         boolean wasCompared = !RestoredRecord.awaitsComparison(context.notes());
-        return compareWithCluster(position, context).or(() -> askForClients(position, context)
-                .map(question -> checkGates(wasCompared, position, context).orElse(question)));
+        return compareWithCluster(position, context)
+                .or(() -> askForClients(position, context).map(question -> checkGates(wasCompared, position, context)
+                        .orElse(question)))
+                .or(() -> askForStoppedClients(position, context));
+    }
+
+    /** Lists the settings to reset while the run rests. It may be abandoned without another poll, while they harm the cluster. */
+    public WatcherFindings listSettingsToReset(Position position, StepContext context) {
+        return new WatcherFindings(leaseProbes.stream()
+                .flatMap(probe -> describeSafely(probe, position, context).stream())
+                .distinct()
+                .<Outcome>map(text -> new Outcome.Blocked(RunCode.RESTORED_RUN_DIFFERS, text, POLL_INTERVAL))
+                .toList());
+    }
+
+    private static List<String> describeSafely(ForgottenLeaseProbe probe, Position position, StepContext context) {
+        try {
+            return probe.describeForgottenLeases(context.cluster(), position);
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.findIn(e).isPresent()) {
+                throw e;
+            }
+            return List.of("Convoy cannot check for settings that were changed after the backup\n" + e.getMessage());
+        }
     }
 
     /** A proof may start repairs, so it gets a poll of its own: the comparison is also made during a hold. */
@@ -91,6 +118,24 @@ final class RestoredRunCheck implements StepPrecondition {
                 context,
                 "Clients may have been stopped or moved after the backup of this run. Make sure that all of them run on the old nodes, then waive this check",
                 List.of(RestoredRecord.toClientsObjection(context.notes())),
+                POLL_INTERVAL);
+    }
+
+    /** Unlike Kafka's groups, Cassandra does not show the clients that a forgotten rollback has stopped, and no later step starts them. */
+    private static Optional<Outcome> askForStoppedClients(Position position, StepContext context) {
+        if (position.findCurrentStep()
+                        .filter(step -> step.traits().has(StepTrait.Flag.POINT_OF_NO_RETURN))
+                        .isEmpty()
+                || context.cluster().kind() != ClusterKind.CASSANDRA
+                || position.plan().outline().downtimes().isEmpty()
+                || !RestoredRecord.existsIn(context.notes())) {
+            return Optional.empty();
+        }
+        return StepObjections.raise(
+                RunCode.RESTORED_CLIENTS_UNKNOWN,
+                context,
+                "A rollback may have stopped clients after the backup of this run. Make sure that all of them run on the new nodes, then waive this check",
+                List.of(RestoredRecord.toDowntimeObjection(context.notes())),
                 POLL_INTERVAL);
     }
 

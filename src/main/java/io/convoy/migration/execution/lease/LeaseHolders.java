@@ -14,11 +14,12 @@ public interface LeaseHolders {
      *
      * @param position the run's current step and direction; empty if the run has ended or its plan cannot be read
      * @param isHeldUp whether the run is stopped, a hold or a closed window applies, or a person is asked to act
+     * @param awaitsComparison whether the run was restored from a backup, so that its position may be wrong
      */
-    record Holder(RunState state, Optional<Position> position, boolean isHeldUp) {
+    record Holder(RunState state, Optional<Position> position, boolean isHeldUp, boolean awaitsComparison) {
 
         public Holder(RunState state, Optional<Position> position) {
-            this(state, position, !state.isDriven());
+            this(state, position, !state.isDriven(), false);
         }
     }
 

@@ -56,7 +56,7 @@ public class LeaseReconciler {
             // Do not set the temporary value on the cluster again if a restore of Convoy's database stopped the run.
             // The record may be outdated, because the migration may have finished after the backup was taken.
             Optional<Position> position = holder.flatMap(Holder::position);
-            if (holder.map(Holder::state).orElse(null) instanceof RunState.NeedsAttention stop && stop.isRestored()) {
+            if (holder.filter(Holder::awaitsComparison).isPresent()) {
                 position.ifPresent(recorded -> kind.releaseIfUnused(cluster, lease.stored(), recorded));
             } else {
                 kind.apply(cluster, lease.stored(), position);
@@ -87,7 +87,7 @@ public class LeaseReconciler {
                                 .position()
                                 .map(position -> kind.isNeededWhileHeldUp(lease.stored(), position))
                                 .orElse(true))
-                || (!state.isDriven() && !kind.isNeededWhileIdle(cluster));
+                || ((!state.isDriven() || holder.get().awaitsComparison()) && !kind.isNeededWhileIdle(cluster));
     }
 
     void reportMissingCluster(LeaseKind<?> kind, ClusterName cluster) {

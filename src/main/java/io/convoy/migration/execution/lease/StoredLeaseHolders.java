@@ -7,7 +7,6 @@ import io.convoy.migration.execution.lease.LeaseHolders.Holder;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
@@ -37,18 +36,12 @@ class StoredLeaseHolders implements LeaseHolders {
     public Optional<Holder> find(RunId id) {
         return store.findRun(id)
                 .map(run -> new Holder(
-                        toEffectiveState(run),
+                        run.state(),
                         run.state().isFinal()
                                 ? Optional.empty()
                                 : plans.findReadablePlan(run).map(plan -> Position.of(run, plan)),
-                        isHeldUp(run)));
-    }
-
-    /** A restored run counts as stopped until it has been compared with its cluster, even if it is polled or paused. */
-    private RunState toEffectiveState(Run run) {
-        return run.state() instanceof RunState.Active state && RestoredRecord.awaitsComparison(notes.open(run.id()))
-                ? state.stoppedByRestore(state.reason())
-                : run.state();
+                        isHeldUp(run),
+                        RestoredRecord.awaitsComparison(notes.open(id))));
     }
 
     private static boolean isHeldUp(Run run) {

@@ -9,16 +9,15 @@ import java.time.Instant;
  */
 public record BegunDeletion(Instant at) {
 
-    private static final NoteKey<BegunDeletion> KEY = new NoteKey<>("begun-deletion", BegunDeletion.class);
+    private static final NoteKey<BegunDeletion> KEY =
+            new NoteKey<>("begun-deletion", BegunDeletion.class).holdingProof(BegunDeletion::at);
 
     public static void save(RunNotes notes, StepId step, Instant at) {
         notes.put(noteKey(step), new BegunDeletion(at));
     }
 
     public static boolean exists(RunNotes notes, StepId step) {
-        return notes.find(noteKey(step))
-                .filter(begun -> !RestoredRecord.invalidates(begun.at, notes))
-                .isPresent();
+        return notes.find(noteKey(step)).isPresent();
     }
 
     private static NoteKey<BegunDeletion> noteKey(StepId step) {

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.notes;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,23 @@ public interface RunNotes {
     <N extends Record> void put(NoteKey<N> key, N note);
 
     void remove(NoteKey<?> key);
+
+    /** Returns whether the run's notes and attempts show all that its move has done. After a restore, they do not. */
+    default boolean isComplete() {
+        return !RestoredRecord.existsIn(this);
+    }
+
+    /** Returns whether the note exists or may have been lost. Use it where a missing note would excuse a check. */
+    default boolean mayHaveStored(NoteKey<?> key) {
+        return find(key).isPresent() || !isComplete();
+    }
+
+    /** Records that the cluster contradicts the run's record, which then counts as restored. */
+    default void markIncomplete(Instant now) {
+        if (isComplete()) {
+            new RestoredRecord(now, true).saveTo(this);
+        }
+    }
 
     /** Adds an entry to the audit record, in the transaction that stores the outcome of the current poll. */
     void recordAudit(String action, Map<String, ?> details);

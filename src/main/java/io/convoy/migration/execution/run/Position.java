@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.run;
 
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.RunState.Active;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,17 @@ public record Position(ChangePlan plan, int step, Direction direction) {
 
     public boolean isSameAs(Position other) {
         return step == other.step && direction == other.direction;
+    }
+
+    /** Returns whether the move may have got to the step with this index. A restored run may have been anywhere. */
+    public boolean mayHaveReached(int index, RunNotes notes) {
+        return index <= step || !notes.isComplete();
+    }
+
+    /** Returns whether the move may have got beyond such a step. */
+    public boolean mayHavePassed(Predicate<Step> selection, RunNotes notes) {
+        return IntStream.range(0, plan.steps().size())
+                .anyMatch(index -> selection.test(plan.steps().get(index).apply()) && mayHaveReached(index + 1, notes));
     }
 
     /** Returns the current step, or its undo during a rollback; empty if it has none. */

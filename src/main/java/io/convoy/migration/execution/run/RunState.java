@@ -77,11 +77,7 @@ public sealed interface RunState {
         }
 
         default NeedsAttention needsAttention(String reason) {
-            return new NeedsAttention(step(), direction(), reason, false);
-        }
-
-        default NeedsAttention stoppedByRestore(String reason) {
-            return new NeedsAttention(step(), direction(), reason, true);
+            return new NeedsAttention(step(), direction(), reason);
         }
 
         default Active resume() {
@@ -124,12 +120,8 @@ public sealed interface RunState {
         }
     }
 
-    /**
-     * The run cannot continue without an operator. {@link Active#resume} retries the same step.
-     *
-     * @param isRestored whether the run was stopped because Convoy's database was restored from a backup
-     */
-    record NeedsAttention(int step, Direction direction, String reason, boolean isRestored) implements Active {}
+    /** The run cannot continue without an operator. {@link Active#resume} retries the same step. */
+    record NeedsAttention(int step, Direction direction, String reason) implements Active {}
 
     /** Every step is done. */
     record Succeeded() implements RunState {}

@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param unreportedDrift external changes to the cluster that the operator has not been notified of
  * @param interruptions why the step may not proceed, such as a closed maintenance window or a requested pause
  * @param workInFlight what the run would leave unfinished if it rested now
- * @param isUncomparedRollback whether the run is rolling back and has not been compared with its cluster since a restore
+ * @param awaitsComparison whether the run has not been compared with its cluster since a restore
  */
 record ClaimContext(
         ChangePlan plan,
@@ -36,7 +36,7 @@ record ClaimContext(
         List<Difference> unreportedDrift,
         List<Interruption> interruptions,
         WorkInFlight workInFlight,
-        boolean isUncomparedRollback) {
+        boolean awaitsComparison) {
 
     ClaimContext {
         previousAttempts = List.copyOf(previousAttempts);
@@ -100,12 +100,10 @@ record ClaimContext(
                 && plan.steps().indexOf(upcomingStep.planned()) == 0;
     }
 
-    /** Returns whether a rollback has nothing to do at this step. The last one is polled for the checks of a restored run, if no undo was. */
+    /** Returns whether a rollback has nothing to do at this step. Until a restored run has been compared, its checks decide that. */
     boolean canSkipStep() {
         boolean needsUndo =
                 attemptedForward && upcomingStep.planned().undo().step().isPresent();
-        boolean needsChecks =
-                plan.steps().get(0).equals(upcomingStep.planned()) && (isUncomparedRollback || upcomingStep.begun());
-        return upcomingStep.isWayBack() && !needsUndo && !needsChecks;
+        return upcomingStep.isWayBack() && !needsUndo && !awaitsComparison && !upcomingStep.begun();
     }
 }

@@ -92,14 +92,14 @@ final class ClaimContextReader {
                 plan,
                 upcomingStep,
                 previousAttempts,
-                !forward.isEmpty() || (upcomingStep.isWayBack() && RestoredRecord.existsIn(runNotes)),
+                !forward.isEmpty() || (upcomingStep.isWayBack() && !runNotes.isComplete()),
                 store.findUnreportedDrift(run.id()),
                 Stream.concat(
                                 policies.listInterruptions(run, upcomingStep, now).stream(),
                                 request.flatMap(RunRequest::toInterruption).stream())
                         .toList(),
                 findWorkInFlight(upcomingStep, previousAttempts, runNotes),
-                upcomingStep.isWayBack() && RestoredRecord.awaitsComparison(runNotes));
+                RestoredRecord.awaitsComparison(runNotes));
     }
 
     /** A handler is assumed to have work in flight until a poll has wound it down, so a crash cannot hide any. */

@@ -2,6 +2,7 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.migration.execution.notes.Leftover;
 import io.convoy.migration.execution.notes.Leftover.Kind;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Position;
@@ -48,14 +49,10 @@ final class LeftoverFinder {
 
     private LeftoverFinder() {}
 
-    /** A restored run may have moved groups after its backup, whatever its position is. */
-    static Optional<Leftover> findExpiringOffsets(Position position, boolean isRestored) {
-        List<PlannedStep> steps = position.plan().steps();
-        return (isRestored ? steps : steps.subList(0, position.step()))
-                .stream()
-                        .filter(step -> step.apply().traits().has(Flag.RELIES_ON_MIRROR))
-                        .findFirst()
-                        .map(step -> EXPIRING_OFFSETS);
+    static Optional<Leftover> findExpiringOffsets(Position position, RunNotes notes) {
+        return position.mayHavePassed(step -> step.traits().has(Flag.RELIES_ON_MIRROR), notes)
+                ? Optional.of(EXPIRING_OFFSETS)
+                : Optional.empty();
     }
 
     /**

@@ -40,7 +40,7 @@ public class RestoredRuns {
             // begin on a cluster that may have changed since.
             store.findRequest(run.id()).ifPresent(request -> store.clearRequest(run.id(), request.kind()));
             commands.changeState(
-                    run, ClaimDecision.activeState(run).stoppedByRestore(describe(run, backupTime)), Actor.CONVOY);
+                    run, ClaimDecision.activeState(run).needsAttention(describe(run, backupTime)), Actor.CONVOY);
             JsonNotes notes = noteStore.open(run.id());
             new RestoredRecord(clock.instant(), false).saveTo(notes);
             noteStore.save(run.id(), notes);
@@ -54,6 +54,7 @@ public class RestoredRuns {
         return RestoredRecord.existsIn(noteStore.open(run.id()));
     }
 
+    /** 0.2.0 recognises the first words, also while it runs beside this version. */
     private static String describe(Run run, String backupTime) {
         String reason = run.state().reason();
         return "Convoy was restored from a backup of " + backupTime + ", and the cluster may have changed since."

@@ -68,11 +68,10 @@ public class RunAbandonment {
                 .map(position ->
                         LeftoverFinder.listLeftovers(position, attempts, guards.listUnprovenLosses(position, notes)))
                 .orElseGet(() -> LeftoverFinder.listWithoutPlan(attempts)));
-        boolean isRestored = RestoredRecord.awaitsComparison(notes);
         lastPosition
-                .flatMap(position -> LeftoverFinder.findExpiringOffsets(position, isRestored))
+                .flatMap(position -> LeftoverFinder.findExpiringOffsets(position, notes))
                 .ifPresent(leftovers::add);
-        if (isRestored) {
+        if (RestoredRecord.awaitsComparison(notes)) {
             leftovers.add(LeftoverFinder.FORGOTTEN_LEASES);
         }
         Leftover.saveAll(notes, leftovers);

@@ -6,6 +6,7 @@ import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.notes.CancelledDowntime;
 import io.convoy.migration.execution.notes.LostNode;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.replan.ReturnedBrokers;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.FailureCounters;
@@ -87,10 +88,10 @@ public class RunAmender {
         noteStore.save(run.id(), notes);
 
         RunState.Active next = RunState.inProgressAt(to.step(), to.direction());
-        if (run.state() instanceof RunState.NeedsAttention stop && !stop.isRestored()) {
+        if (run.state() instanceof RunState.NeedsAttention && !RestoredRecord.awaitsComparison(notes)) {
             commands.changeState(run, next, actor);
         } else if (run.state() instanceof RunState.NeedsAttention stop) {
-            store.writeState(run, next.stoppedByRestore(stop.reason()), now);
+            store.writeState(run, next.needsAttention(stop.reason()), now);
         } else {
             store.writeState(
                     run, run.state() instanceof RunState.Paused pause ? next.paused(pause.reason()) : next, now);

@@ -11,6 +11,7 @@ import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
 import io.convoy.migration.execution.guard.OrderedCheck;
+import io.convoy.migration.execution.guard.RestoredRunCheck;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.guard.StepPrelude;
 import io.convoy.migration.execution.guard.StepPreparation;
@@ -63,6 +64,7 @@ public class Runner {
     private final RunLedger ledger;
     private final StepHandlerRegistry handlers;
     private final List<StepPrelude> preludes;
+    private final RestoredRunCheck restoredRuns;
     private final ClientGates gates;
     private final UnattendedGates unattendedGates;
     private final List<HandlerDecorator> decorators;
@@ -87,10 +89,12 @@ public class Runner {
             RunWatchers watchers,
             StreamSupervisor streams,
             InventoryStore inventory,
+            RestoredRunCheck restoredRuns,
             Clock clock) {
         this.ledger = ledger;
         this.handlers = handlers;
         this.preludes = OrderedCheck.sort(preludes);
+        this.restoredRuns = restoredRuns;
         this.gates = gates;
         this.unattendedGates = unattendedGates;
         this.decorators = decorators;
@@ -123,13 +127,15 @@ public class Runner {
         Position position = observation.position();
         // A restored run's cluster gets no permits until it is compared. That only reads, so a hold must not delay it.
         if (observation.run().state().isDriven() && RestoredRecord.awaitsComparison(context.notes())) {
-            Optional<Outcome> doubt = checkRecord(position, context);
+            Optional<Outcome> doubt = restoredRuns.check(position, context);
             if (doubt.isPresent()) {
                 return Optional.of(new WatcherFindings(List.of(doubt.get())));
             }
         }
         streams.observe(position, context);
-        return watchers.observe(position, context);
+        return RestoredRecord.awaitsComparison(context.notes())
+                ? Optional.of(restoredRuns.listSettingsToReset(position, context))
+                : watchers.observe(position, context);
     }
 
     /** Calls the handler and settles its outcome. Everything that is logged meanwhile carries the ids in JSON logs. */
@@ -176,7 +182,9 @@ public class Runner {
             StepContext context = createContext(claimedStep);
             Position position = Position.of(claimedStep.run(), claimedStep.plan());
             Outcome outcome = position.findCurrentStep().isEmpty()
-                    ? checkRecord(position, context).orElseGet(() -> Outcome.done("The step has nothing to undo"))
+                    ? restoredRuns
+                            .check(position, context)
+                            .orElseGet(() -> Outcome.done("The step has nothing to undo"))
                     : streams.supervise(position, context, gatedContext -> cancellation
                             .filter(DowntimeCancellation::isReturning)
                             .map(found -> returnClients(found, gatedContext))
@@ -205,14 +213,6 @@ public class Runner {
         return NetworkStatus.listConfirmed(claimedStep.notes()).isEmpty()
                 ? new Outcome.PollFailed(describeException(e))
                 : new Outcome.Blocked(RunCode.NODES_UNREADABLE, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
-    }
-
-    /** Returns why the run's record is in doubt. */
-    private Optional<Outcome> checkRecord(Position position, StepContext context) {
-        return preludes.stream()
-                .filter(prelude -> prelude.stage() == OrderedCheck.Stage.RECORD)
-                .flatMap(prelude -> prelude.check(position, context).stream())
-                .findFirst();
     }
 
     private Outcome returnClients(DowntimeCancellation cancellation, StepContext context) {

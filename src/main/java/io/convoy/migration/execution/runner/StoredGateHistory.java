@@ -1,7 +1,6 @@
 package io.convoy.migration.execution.runner;
 
 import io.convoy.migration.execution.guard.GateHistory;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import jakarta.inject.Singleton;
@@ -18,7 +17,7 @@ final class StoredGateHistory implements GateHistory {
 
     @Override
     public boolean mayHaveOpened(StepContext context) {
-        return RestoredRecord.existsIn(context.notes())
+        return !context.notes().isComplete()
                 || runs.createReport(context.run()).steps().stream()
                         .anyMatch(step -> !step.attempts().isEmpty()
                                 && ClientGate.ofStep(step.planned()).isPresent());

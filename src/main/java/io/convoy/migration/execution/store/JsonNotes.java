@@ -2,6 +2,7 @@ package io.convoy.migration.execution.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,13 +46,13 @@ public final class JsonNotes implements RunNotes {
     @Override
     public synchronized <N extends Record> Optional<N> find(NoteKey<N> key) {
         Optional<String> change = changes.get(key.text());
-        return (change != null ? change : findStored(key.text())).map(json -> read(json, key.type()));
+        return (change != null ? change : findStored(key.text())).flatMap(json -> readValid(json, key));
     }
 
     @Override
     public synchronized <N extends Record> List<N> findAll(NoteKey<N> parent) {
         return listCurrent(parent.childPrefix()).values().stream()
-                .map(json -> read(json, parent.type()))
+                .flatMap(json -> readValid(json, parent).stream())
                 .toList();
     }
 
@@ -88,6 +89,14 @@ public final class JsonNotes implements RunNotes {
 
     public boolean hasChanges() {
         return !changes().isEmpty();
+    }
+
+    /** Hides the proofs from before a restore. They stay stored, as they do in the runs that earlier releases have restored. */
+    private <N extends Record> Optional<N> readValid(String json, NoteKey<N> key) {
+        N note = read(json, key.type());
+        return key.proofFilter()
+                .flatMap(filter -> RestoredRecord.findTime(this).map(time -> filter.removeProofsBefore(note, time)))
+                .orElse(Optional.of(note));
     }
 
     private Optional<String> findStored(String key) {

@@ -23,21 +23,11 @@ public record StateColumns(
         @Nullable Instant waitUntil,
         String reason) {
 
-    /**
-     * Begins the stored reason of a run that a restore has stopped. This is a storage format that must not change: it
-     * is all that 0.2.0 writes and reads, also while it runs beside this version.
-     */
-    private static final String RESTORE_MARKER = "Convoy was restored from a backup of ";
-
     public static StateColumns of(RunState state) {
         int step = state instanceof Active active ? active.step() : 0;
         Direction direction = state instanceof Active active ? active.direction() : Direction.FORWARD;
         Instant until = state instanceof RunState.Waiting waiting ? waiting.until() : null;
-        boolean needsMarker = state instanceof RunState.NeedsAttention stop
-                && stop.isRestored()
-                && !stop.reason().startsWith(RESTORE_MARKER);
-        String reason = (needsMarker ? RESTORE_MARKER + "its database. " : "") + state.reason();
-        return new StateColumns(state.word(), step, direction.name(), until, reason);
+        return new StateColumns(state.word(), step, direction.name(), until, state.reason());
     }
 
     public RunState toRunState() {
@@ -48,8 +38,7 @@ public record StateColumns(
             case "WAITING" -> new RunState.Waiting(step, parsedDirection, Objects.requireNonNull(waitUntil), reason);
             case "PAUSED" -> new RunState.Paused(step, parsedDirection, reason);
             case "ROLLING_BACK" -> new RunState.RollingBack(step);
-            case "NEEDS_ATTENTION" ->
-                new RunState.NeedsAttention(step, parsedDirection, reason, reason.startsWith(RESTORE_MARKER));
+            case "NEEDS_ATTENTION" -> new RunState.NeedsAttention(step, parsedDirection, reason);
             case "SUCCEEDED" -> new RunState.Succeeded();
             case "ROLLED_BACK" -> new RunState.RolledBack();
             case "ABANDONED" -> new RunState.Abandoned(reason);

@@ -121,8 +121,8 @@ record RunFacts(
             // A run that needs attention can be paused, which does not remove the cause.
             return RestoredRecord.awaitsComparison(notes) || (hasNoCause && hasLastAttemptFailed());
         }
-        return state() instanceof RunState.NeedsAttention stop
-                ? hasNoCause || stop.isRestored()
+        return state() instanceof RunState.NeedsAttention
+                ? hasNoCause || RestoredRecord.awaitsComparison(notes)
                 : run.conditions().findReport(RunConditions.Source.STEP).isEmpty()
                         && currentStep().findRequest(state()).isPresent();
     }

@@ -6,6 +6,7 @@ import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.drift.ReportedDrift;
 import io.convoy.migration.execution.latency.LatencyStore;
 import io.convoy.migration.execution.latency.LatencyTrend;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
@@ -100,5 +101,10 @@ public class RunSignalsReader {
 
     public boolean hasDrift(Run run) {
         return drift.listByRun(run.id()).stream().anyMatch(change -> !change.accepted());
+    }
+
+    /** Returns whether the run was restored from a backup, and has not been compared with its cluster since. */
+    public boolean awaitsComparison(Run run) {
+        return RestoredRecord.awaitsComparison(notes.open(run.id()));
     }
 }

@@ -95,7 +95,8 @@ public class TriageLoader {
 
     /** A retry that also accepts a changed cluster or a restored database is an operator's decision. */
     Permission chooseRetryPermission(Run run) {
-        return run.state() instanceof RunState.NeedsAttention state && (state.isRestored() || signals.hasDrift(run))
+        return run.state() instanceof RunState.NeedsAttention
+                        && (signals.awaitsComparison(run) || signals.hasDrift(run))
                 ? Permission.MOVE_START
                 : Permission.MOVE_RETRY;
     }

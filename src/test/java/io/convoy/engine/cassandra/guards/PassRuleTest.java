@@ -52,7 +52,6 @@ class PassRuleTest {
             write                                    | POINT_OF_NO_RETURN | CLIENTS_LEFT
             pass:50                                  | WITHDRAWAL         | CLIENTS_LEFT
             write restart last:1                     | WITHDRAWAL         |
-            last:50 restore                          | WITHDRAWAL         | CLIENTS_LEFT
             last:50 write                            | WITHDRAWAL         | CLIENTS_RETURNED
             # Later events get eight more hours.
             pass:7 last:7 restart                    | WITHDRAWAL         | TIME_LEFT
@@ -101,13 +100,11 @@ class PassRuleTest {
         List<LossEvent> events = new ArrayList<>();
         List<Pass> passes = new ArrayList<>();
         Map<String, Instant> writtenAt = new HashMap<>();
-        Optional<Instant> restoredAt = Optional.empty();
         Instant at = Instant.EPOCH;
         for (String word : history.split(" ", -1)) {
             at = at.plus(Duration.ofDays(3));
             switch (word) {
                 case "write" -> writtenAt.put(flow.origin(), at);
-                case "restore" -> restoredAt = Optional.of(at);
                 case "restart" -> events.add(LossEvent.of(Cause.RESTART, flow.origin(), "host", at));
                 case "dropped" -> events.add(LossEvent.of(Cause.DROPPED_HINTS, flow.destination(), "host", at));
                 case "incomplete" -> events.add(LossEvent.of(Cause.INCOMPLETE_COPY, flow.destination(), "shop", at));
@@ -118,7 +115,6 @@ class PassRuleTest {
                 new LossLog(Instant.EPOCH, at, Map.of(), writtenAt, Map.of(), events),
                 new PassLog(flow, passes),
                 CassandraStep.VerifyDatacenter.PASS_BUDGET,
-                restoredAt,
                 false);
     }
 

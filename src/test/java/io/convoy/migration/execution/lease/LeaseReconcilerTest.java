@@ -95,8 +95,9 @@ class LeaseReconcilerTest {
     }
 
     @Test
-    void theLeaseOfARestoredRunIsKeptButNotAppliedUntilTheRunIsRetried() {
-        assertThat(reconcileIn(RUNNING.stoppedByRestore("Any wording"))).isEmpty();
+    void theLeaseOfARestoredRunIsKeptButNotAppliedUntilTheRunIsCompared() {
+        holder = Optional.of(new Holder(RUNNING, Optional.empty(), false, true));
+        assertThat(reconcile()).isEmpty();
         assertThat(reconcileIn(RUNNING.needsAttention("failed"))).containsExactly("apply a");
         assertThat(reconcileIn(RUNNING)).containsExactly("apply a");
     }

@@ -24,6 +24,7 @@ import io.convoy.migration.execution.guard.BackgroundTask;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
+import io.convoy.migration.execution.guard.RestoredRunCheck;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.runner.ClaimedStep;
@@ -45,6 +46,7 @@ import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.Undo;
+import io.quarkus.arc.Arc;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.Dependent;
 import java.nio.charset.StandardCharsets;
@@ -194,6 +196,7 @@ public final class RunRig {
                 new RunWatchers(watchers, tasks),
                 (position, context, poll) -> poll.apply(context),
                 inventory,
+                Arc.container().instance(RestoredRunCheck.class).get(),
                 clock);
     }
 

@@ -47,8 +47,7 @@ class RunStateTest {
 
     @Test
     void aRollbackBeginsWithTheCurrentStep() {
-        assertThat(new NeedsAttention(4, Direction.FORWARD, "lost", false).rollBack())
-                .isEqualTo(new RollingBack(4));
+        assertThat(new NeedsAttention(4, Direction.FORWARD, "lost").rollBack()).isEqualTo(new RollingBack(4));
     }
 
     @Test
@@ -66,7 +65,7 @@ class RunStateTest {
                 new Waiting(2, Direction.BACK, NOON, "waits"),
                 new Paused(1, Direction.FORWARD, "by ada"),
                 new RollingBack(7),
-                new NeedsAttention(3, Direction.BACK, "lost", false),
+                new NeedsAttention(3, Direction.BACK, "lost"),
                 new Succeeded(),
                 new RolledBack());
 

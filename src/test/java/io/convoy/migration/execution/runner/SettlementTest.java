@@ -179,7 +179,7 @@ class SettlementTest {
     @Test
     void theLastAttemptsFailureNeedsAttention() {
         assertThat(settle(second(), Outcome.retry("source lost")).state())
-                .isEqualTo(new RunState.NeedsAttention(0, Direction.FORWARD, "source lost", false));
+                .isEqualTo(new RunState.NeedsAttention(0, Direction.FORWARD, "source lost"));
     }
 
     @Test

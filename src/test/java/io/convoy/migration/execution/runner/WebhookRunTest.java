@@ -31,6 +31,7 @@ import io.convoy.migration.execution.gates.UnattendedGates;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
+import io.convoy.migration.execution.guard.RestoredRunCheck;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Outcome;
@@ -54,6 +55,7 @@ import io.convoy.migration.webhook.subscriptions.FakeSubscriptions;
 import io.convoy.migration.webhook.subscriptions.HookSubscription;
 import io.convoy.web.api.TokensForTests;
 import io.quarkus.arc.All;
+import io.quarkus.arc.Arc;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -159,6 +161,7 @@ class WebhookRunTest {
                 new RunWatchers(List.of()),
                 (position, context, poll) -> poll.apply(context),
                 inventory,
+                Arc.container().instance(RestoredRunCheck.class).get(),
                 clock);
         runs = new RunService(
                 store, confirmations, plans, new RunCommands(store, triggers, guards, clock), gateAnswers, clock);

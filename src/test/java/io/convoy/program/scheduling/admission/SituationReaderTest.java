@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class SituationReaderTest {
 
     private static final Duration LENGTH = Duration.ofMinutes(1);
-    private static final RunState STUCK = new RunState.NeedsAttention(1, RunState.Direction.FORWARD, "stuck", false);
+    private static final RunState STUCK = new RunState.NeedsAttention(1, RunState.Direction.FORWARD, "stuck");
 
     private final SituationReader situationReader;
     private final RosterCache rosterCache;

@@ -154,7 +154,7 @@ class StepPermissionTest {
 
         // Of a run whose plan is not there the worst is assumed.
         inTransaction(() -> {
-            runs.insert(run(other, new RunState.NeedsAttention(3, Direction.FORWARD, "stuck", false)));
+            runs.insert(run(other, new RunState.NeedsAttention(3, Direction.FORWARD, "stuck")));
             return true;
         });
 

@@ -160,7 +160,7 @@ class RunExplainerTest {
     void aStoppedRunExplainsHowToContinue() {
         assertThat(standing(new RunState.Paused(0, Direction.FORWARD, "Paused by ann")))
                 .isEqualTo("It is paused: Paused by ann; convoy resume orders continues it");
-        assertThat(standing(new RunState.NeedsAttention(0, Direction.FORWARD, "The disk is full", false)))
+        assertThat(standing(new RunState.NeedsAttention(0, Direction.FORWARD, "The disk is full")))
                 .contains("The disk is full", "convoy retry orders", "convoy rollback orders");
         assertThat(standing(new RunState.Succeeded())).isEqualTo("It has moved, at 2027-01-30 22:00:00Z");
     }
@@ -207,7 +207,7 @@ class RunExplainerTest {
         NetworkFault fault = new NetworkFault(NetworkFault.Kind.PORT_CLOSED, "Port 7000 is closed", "Open it", "");
 
         Explanation why = RunExplainer.explain(
-                run(new RunState.NeedsAttention(0, Direction.FORWARD, "timed out", false)),
+                run(new RunState.NeedsAttention(0, Direction.FORWARD, "timed out")),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(fault));

@@ -264,7 +264,7 @@ final class OperatedProgram {
                     case RUNNING, AT_GATE, MANUAL_WORK, OBSTRUCTED, NO_WINDOW ->
                         new RunState.Waiting(0, Direction.FORWARD, now, "waits");
                     case PAUSED -> new RunState.Paused(0, Direction.FORWARD, "paused");
-                    case FAILED -> new RunState.NeedsAttention(0, Direction.FORWARD, "failed", false);
+                    case FAILED -> new RunState.NeedsAttention(0, Direction.FORWARD, "failed");
                     case MOVED -> new RunState.Succeeded();
                     case ROLLED_BACK -> new RunState.RolledBack();
                     case ABANDONED -> new RunState.Abandoned("abandoned");

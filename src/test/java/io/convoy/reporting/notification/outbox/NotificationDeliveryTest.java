@@ -196,7 +196,7 @@ class NotificationDeliveryTest {
         fleet.approvePlan(fleet.createPlan(cluster));
         inTransaction(() -> runStore.writeState(
                 fleet.startRun(cluster, "none"),
-                new RunState.NeedsAttention(0, RunState.Direction.FORWARD, "A disk is full\nforeign text", false),
+                new RunState.NeedsAttention(0, RunState.Direction.FORWARD, "A disk is full\nforeign text"),
                 clock.instant()));
 
         deliverUntil(() -> listPagerDutyEvents().size() == 1);

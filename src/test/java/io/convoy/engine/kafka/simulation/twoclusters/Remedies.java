@@ -10,6 +10,7 @@ import io.convoy.migration.execution.run.RollbackPolicy;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunOverrides;
 import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import java.util.List;
@@ -34,7 +35,8 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
         }
         boolean hasActed = stopUndeclaredWriters(message);
         hasActed |= raiseSizeLimit(message);
-        if (message.contains("If producers were moved to " + estate.destination + " after the backup")) {
+        if (message.contains("If producers still write to " + estate.destination)
+                && !convoy.get(NoteStore.class).open(convoy.id()).isComplete()) {
             estate.clients.forEach(client -> client.startProducers(estate.source, topic -> true));
             convoy.get(Trace.class).record("the operator moves the producers back");
             hasActed = true;
