@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -94,9 +95,10 @@ public final class JsonNotes implements RunNotes {
     /** Hides the proofs from before a restore. They stay stored, as they do in the runs that earlier releases have restored. */
     private <N extends Record> Optional<N> readValid(String json, NoteKey<N> key) {
         N note = read(json, key.type());
-        return key.proofFilter()
-                .flatMap(filter -> RestoredRecord.findTime(this).map(time -> filter.removeProofsBefore(note, time)))
-                .orElse(Optional.of(note));
+        Optional<Instant> restoredAt = key.proofFilter().flatMap(filter -> RestoredRecord.findTime(this));
+        return restoredAt.isPresent()
+                ? key.proofFilter().orElseThrow().removeProofsBefore(note, restoredAt.get())
+                : Optional.of(note);
     }
 
     private Optional<String> findStored(String key) {
