@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
@@ -30,6 +31,14 @@ public record SeenTransactions(Set<String> tables) {
         SeenTransactions seen = new SeenTransactions(tables);
         notes.put(NOTE, seen);
         return seen;
+    }
+
+    /** Returns the simple names by keyspace. */
+    public Map<String, Set<String>> groupByKeyspace() {
+        return tables.stream()
+                .map(name -> name.split("\\.", 2))
+                .collect(Collectors.groupingBy(
+                        parts -> parts[0], Collectors.mapping(parts -> parts[1], Collectors.toSet())));
     }
 
     /** Lists the simple names of those that the keyspace still has. */

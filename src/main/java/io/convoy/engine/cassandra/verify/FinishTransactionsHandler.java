@@ -2,9 +2,9 @@ package io.convoy.engine.cassandra.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.common.base.Plurals;
+import io.convoy.engine.cassandra.baseline.SeenTransactions;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.NodeResponses;
-import io.convoy.engine.cassandra.connection.TransactionTables;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.migration.execution.run.Outcome;
@@ -84,8 +84,12 @@ public final class FinishTransactionsHandler
         }
         Map<String, Set<String>> usedTables = memory.get()
                 .flatMap(PaxosRepairMemory::tablesByKeyspace)
-                .orElseGet(() -> TransactionTables.read(
-                        snapshot.clusterConnections(), snapshot.liveNodes(), connections.executor()));
+                .orElseGet(() -> SeenTransactions.update(
+                                context.notes(),
+                                snapshot.clusterConnections(),
+                                snapshot.liveNodes(),
+                                connections.executor())
+                        .groupByKeyspace());
         Map<String, KeyspaceRepairProgress> stored =
                 memory.get().map(PaxosRepairMemory::byKeyspace).orElse(Map.of());
         int running = stored.values().stream()
