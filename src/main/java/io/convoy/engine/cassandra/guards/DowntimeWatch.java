@@ -7,8 +7,11 @@ import io.convoy.engine.cassandra.baseline.PassLog;
 import io.convoy.engine.cassandra.ring.LostMember;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.CancelledDowntime;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -32,6 +35,8 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
 
     /** A check reads every node, and some steps of a downtime are polled several times a second. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+
+    private static final int CANCELLATIONS_UNTIL_REVIEW = 2;
 
     /**
      * The times of one downtime.
@@ -89,7 +94,8 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
 
     /** Keeps the stop gate closed until the causes of a cancellation have gone, even if the other proofs are waived. */
     Optional<Outcome> awaitRecovery() {
-        if (CancelledDowntime.find(context.notes(), context.step()).isEmpty()) {
+        Optional<CancelledDowntime> cancelled = CancelledDowntime.find(context.notes(), context.step());
+        if (cancelled.isEmpty()) {
             return Optional.empty();
         }
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
@@ -100,7 +106,22 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
                 .or(() -> isWaived ? describeHints(layout.ring(), request) : Optional.empty())
                 .map(cause -> Outcome.waiting(
                         "Another downtime would be too long, because " + cause, ClientCutover.POLL_INTERVAL))
-                .or(() -> isWaived ? passes.advance(List.of(request)) : Optional.empty());
+                .or(() -> isWaived ? passes.advance(List.of(request)) : Optional.empty())
+                .or(() -> cancelled.flatMap(this::awaitReview));
+    }
+
+    /** Some causes, such as a client that does not stop, show only in a downtime. A webhook would repeat that without end. */
+    private Optional<Outcome> awaitReview(CancelledDowntime cancelled) {
+        if (cancelled.count() < CANCELLATIONS_UNTIL_REVIEW) {
+            return Optional.empty();
+        }
+        return StepObjections.raise(
+                CassandraCode.DOWNTIME_CANCELLED_AGAIN,
+                context,
+                "The downtime has been cancelled " + cancelled.count() + " times",
+                List.of(StepObjection.waivable(
+                        "downtime", context.step() + "/" + cancelled.count(), cancelled.reason())),
+                Duration.ofMinutes(1));
     }
 
     /** Owners who have accepted a longer downtime than the default bound gain nothing from a return at that bound. */

@@ -19,6 +19,12 @@ public enum CassandraCode implements ConditionCode {
             Concern.DATA,
             "Decide about missed deletions",
             "Waive a table whose rows only expire. For any other, have the application repeat its deletions since the outage began, and then waive it."),
+    DOWNTIME_CANCELLED_AGAIN(
+            Effect.CLOSE_GATE,
+            Concern.SCHEDULE,
+            "Review the cancelled downtimes",
+            "Keep the clients running. Remove the cause, then waive the objection to allow one more downtime."),
+
     DOWNTIME_TOO_LONG(
             Effect.CLOSE_GATE,
             Concern.SCHEDULE,
