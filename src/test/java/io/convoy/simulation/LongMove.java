@@ -16,8 +16,9 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.GateWaits;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
 import io.convoy.migration.schema.permits.InMemorySchemaTables;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -112,6 +114,7 @@ public final class LongMove {
         new InMemoryRun().install(beans);
         new InMemoryProgram().install(beans);
         new InMemorySchemaTables().install(beans);
+        SimulatedWebhook.install(beans);
         return beans;
     }
 
@@ -213,6 +216,7 @@ public final class LongMove {
             convoy.checkNetworkForPointOfNoReturn();
         }
         Optional<Attempt> attempt = convoy.poll();
+        convoy.get(SimulatedWebhook.class).takeAgreedPurpose().ifPresent(purpose -> followWebhook(position, purpose));
         world.assertSafe(position);
         observer.accept(attempt);
         if (attempt.isEmpty() || !convoy.state().isDriven()) {
@@ -233,6 +237,21 @@ public final class LongMove {
         if (asked != null) {
             asked.waited = asked.waited.plus(since(start));
         }
+    }
+
+    /** Polls a run that must not stop meanwhile. */
+    public void pollUntil(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            require(convoy.state().isDriven(), "has stopped");
+            pollAndWait(attempt -> {});
+        }
+    }
+
+    /** A cancelled downtime calls a step's undo while the run goes forward. */
+    private void followWebhook(Position polled, String purpose) {
+        boolean isUndo = !(polled.plan().steps().get(polled.step()).apply() instanceof GeneralStep.Webhook planned
+                && planned.purpose().equals(purpose));
+        world.act(isUndo ? new Position(polled.plan(), polled.step(), RunState.Direction.BACK) : polled);
     }
 
     /** Waits while the run is withheld or stopped, or Convoy is down. */
@@ -359,7 +378,10 @@ public final class LongMove {
         return convoy.state()
                 .currentDirection()
                 .selectStep(step)
-                .filter(Step::waitsForOperator)
+                .filter(current -> current.waitsForOperator()
+                        || current.traits()
+                                .find(StepTrait.SwitchesService.class)
+                                .isPresent())
                 .isPresent();
     }
 

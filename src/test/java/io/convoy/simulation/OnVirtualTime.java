@@ -28,6 +28,7 @@ public final class OnVirtualTime implements InvocationInterceptor {
     private static final String TIME = "io/convoy/simulation/VirtualTime";
     private static final String STAND_INS = "io/convoy/simulation/StandIns";
     private static final String LARGER_PULLS = "io/convoy/engine/cassandra/verify/LargerPulls";
+    private static final String REAPER = "io/convoy/engine/cassandra/reaper/";
     private static final String ZOOKEEPER = "io/convoy/engine/kafka/zookeeper/";
 
     /** Maps a method to the class whose static method of the same name is called instead. */
@@ -36,6 +37,9 @@ public final class OnVirtualTime implements InvocationInterceptor {
                     "io/convoy/engine/k8ssandra/client/PodHttpClient.send",
                     "io/convoy/engine/k8ssandra/simulation/SimulatedManagementApi"),
             Map.entry("io/convoy/engine/cassandra/verify/PullPlanner.planCommands", LARGER_PULLS),
+            Map.entry(REAPER + "ReaperHttpClient.getJson", REAPER + "SimulatedReaper"),
+            Map.entry(REAPER + "ReaperHttpClient.findJson", REAPER + "SimulatedReaper"),
+            Map.entry(REAPER + "ReaperHttpClient.put", REAPER + "SimulatedReaper"),
             Map.entry("java/lang/System.nanoTime", TIME),
             Map.entry("java/util/concurrent/Executors.newCachedThreadPool", TIME),
             Map.entry("java/lang/System.currentTimeMillis", TIME),

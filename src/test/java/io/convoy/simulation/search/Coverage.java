@@ -5,28 +5,45 @@ import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.PlannedStep;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the moves of a search have reached. */
+/** The steps that one or more moves have planned, and what they have reached. */
 final class Coverage {
 
+    /** One kind of step can undo several others, each in a different state of the cluster. */
+    private record UndoPair(Class<?> undo, Class<?> step) {
+        @Override
+        public String toString() {
+            return undo.getSimpleName() + " after " + step.getSimpleName();
+        }
+    }
+
+    private final Set<Class<?>> plannedSteps = new HashSet<>();
     private final Set<Class<?>> steps = new HashSet<>();
-    private final Set<Class<?>> plannedUndos = new HashSet<>();
-    private final Set<Class<?>> undos = new HashSet<>();
+    private final Set<UndoPair> plannedUndos = new HashSet<>();
+    private final Set<UndoPair> undos = new HashSet<>();
     private final Set<String> objections = new HashSet<>();
-    private final Map<String, Integer> ends = new TreeMap<>();
-    private long polls;
+
+    void recordPlan(ChangePlan plan) {
+        plan.steps().forEach(step -> plannedSteps.add(step.apply().getClass()));
+        plan.steps().stream()
+                .limit(plan.outline().findPointOfNoReturn().orElse(Integer.MAX_VALUE))
+                .forEach(step -> findUndo(step).ifPresent(plannedUndos::add));
+    }
 
     void recordPoll(Position position, Attempt attempt) {
-        polls++;
-        position.findCurrentStep().ifPresent(step -> (position.direction() == RunState.Direction.BACK ? undos : steps)
-                .add(step.getClass()));
-        position.plan().steps().get(position.step()).undo().step().ifPresent(undo -> plannedUndos.add(undo.getClass()));
+        PlannedStep step = position.plan().steps().get(position.step());
+        if (position.direction() == RunState.Direction.BACK) {
+            findUndo(step).ifPresent(undos::add);
+        } else {
+            steps.add(step.apply().getClass());
+        }
         attempt.findGateClosure()
                 .ifPresent(closure -> objections.add(closure.toObjection().name()));
         attempt.progress()
@@ -37,25 +54,43 @@ final class Coverage {
                         objection.name().substring(0, objection.name().indexOf(':'))));
     }
 
-    void recordEnd(RunState end) {
-        ends.merge(end.word(), 1, Integer::sum);
+    private static Optional<UndoPair> findUndo(PlannedStep step) {
+        return step.undo()
+                .step()
+                .map(undo -> new UndoPair(undo.getClass(), step.apply().getClass()));
     }
 
-    String describe(Strategy strategy) {
-        return String.join(
-                "\n",
-                "polls: " + polls + "; moves that passed: " + ends,
-                "unreached steps: "
-                        + listNames(strategy.listStepTypes().stream()
-                                .filter(type -> !steps.contains(type) && !plannedUndos.contains(type))),
-                "unreached undo steps: " + listNames(plannedUndos.stream().filter(type -> !undos.contains(type))),
-                "unreached objections: "
-                        + strategy.listObjections().stream()
-                                .filter(type -> !objections.contains(type))
-                                .toList());
+    void addAll(Coverage other) {
+        plannedSteps.addAll(other.plannedSteps);
+        steps.addAll(other.steps);
+        plannedUndos.addAll(other.plannedUndos);
+        undos.addAll(other.undos);
+        objections.addAll(other.objections);
     }
 
-    private static List<String> listNames(Stream<Class<?>> types) {
-        return types.map(Class::getSimpleName).sorted().toList();
+    /** Includes the strategy's steps that no plan has had, in either direction. */
+    List<String> listUnreachedSteps(Strategy strategy) {
+        return Stream.concat(
+                        plannedSteps.stream(), strategy.listStepTypes().stream().filter(type -> plannedUndos.stream()
+                                .noneMatch(pair -> pair.undo().equals(type))))
+                .filter(type -> !steps.contains(type))
+                .distinct()
+                .map(Class::getSimpleName)
+                .sorted()
+                .toList();
+    }
+
+    List<String> listUnreachedUndoSteps() {
+        return plannedUndos.stream()
+                .filter(pair -> !undos.contains(pair))
+                .map(UndoPair::toString)
+                .sorted()
+                .toList();
+    }
+
+    List<String> listUnreachedObjections(Strategy strategy) {
+        return strategy.listObjections().stream()
+                .filter(type -> !objections.contains(type))
+                .toList();
     }
 }

@@ -1,19 +1,26 @@
 package io.convoy.simulation.search;
 
+import io.convoy.simulation.SimulatedWebhook;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How a move's point of no return is confirmed: at its step, by the waiver, or by an early answer during a long quiet time. */
+/** Who answers a move's gates. The point of no return is confirmed at its step, by the waiver, or early during a long quiet time. */
 public final class GateOptions {
 
     static final Choice GATES = Choice.of(
             "gates", "asked", "asked", "asked", "asked", "asked", "asked", "asked", "asked", "asked", "early", "waived",
             "waived");
 
+    static final Choice CUTOVER = Choice.ofRare("cutover", "gate", "webhook", 6);
+
     private GateOptions() {}
+
+    public static boolean hasWebhook(Chosen options) {
+        return options.is(CUTOVER, "webhook");
+    }
 
     public static boolean hasLongQuietTime(Chosen options) {
         return !options.is(GATES, "asked");
@@ -31,6 +38,9 @@ public final class GateOptions {
         if (options.is(GATES, "waived")) {
             values.putIfAbsent("keepOldData", "7d");
             values.put("waivers", "[{name: 'gate:point-of-no-return', reason: lower tier}]");
+        }
+        if (hasWebhook(options)) {
+            values.put("cutover", "{webhook: '" + SimulatedWebhook.URL + "'}");
         }
         return values.entrySet().stream()
                 .map(key -> key.getKey() + ": " + key.getValue())

@@ -10,7 +10,7 @@ public enum Invariant {
     INTEGRITY,
     /** No new replica is worse than its source, no permit overlaps a stream, and every lease is restored. */
     PROTECTION,
-    /** A copy window lets copies proceed, and nothing that moves clients or leaders or deletes the old side. */
+    /** A hold or a closed window stops the run. A copy window lets copies proceed, and nothing that moves clients or leaders or deletes the old side. */
     WINDOWS,
     /** When the faults end, the run ends, or names a remedy that works. */
     LIVENESS,

@@ -144,7 +144,8 @@ public final class OnCallInvariants {
         if (!incidents.isEmpty()) {
             throw Invariant.QUIET.violated("incident", atStep(incidents.get(0).description()));
         }
-        if (!harmedSince.isEmpty() && listCodes().stream().anyMatch(SLOW_READER_CODES::contains)) {
+        if (Exemption.SLOW_READER.applyIf(
+                !harmedSince.isEmpty() && listCodes().stream().anyMatch(SLOW_READER_CODES::contains))) {
             // A slow reader can keep a stopped application waiting, which the operator must hear of.
             return;
         }

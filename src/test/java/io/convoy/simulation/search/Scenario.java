@@ -30,7 +30,7 @@ record Scenario(Strategy strategy, long seed, Chosen options, List<Event> events
 
     static List<Choice> listOptions(Strategy strategy) {
         return Stream.concat(
-                        Stream.of(WINDOW, COPY_WINDOW, ANSWER_DELAY, GateOptions.GATES),
+                        Stream.of(WINDOW, COPY_WINDOW, ANSWER_DELAY, GateOptions.GATES, GateOptions.CUTOVER),
                         strategy.listOptions().stream())
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.convoy.simulation.search;
 
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,35 +22,44 @@ import java.util.stream.Stream;
  * effect (swarm testing).
  * <li>Faults favour the start and the end of a step, and the time while another fault lasts.
  * <li>A fault that adds steps to the run is usually followed by a related fault in one of them.
+ * <li>Few of these faults are rollbacks after a cutover, so some seeds end with one.
  * </ul>
  */
 final class ScenarioGenerator {
     private static final List<Integer> FAULT_COUNTS = List.of(0, 1, 1, 2, 2, 2, 3, 3, 3, 4, 4, 5);
     private static final int MAX_KINDS = 4;
+    private static final int SEEDS_PER_LATE_ROLLBACK = 6;
+    private static final int SEEDS_PER_INDEPENDENT_FAULT = 6;
     private static final int BOUNDARY_SECONDS = 15;
     private static final Duration LATER_STEP_TIME = Duration.ofMinutes(2);
 
-    private final Random random;
+    private final long seed;
     private final World world;
     private final Duration answerDelay;
     private final List<Position> steps;
+    private final List<String> names;
     private final List<List<Fault>> families;
+    private final List<Fault> all;
     private final List<Event> events = new ArrayList<>();
 
-    private ScenarioGenerator(Random random, World world, Duration answerDelay) {
-        this.random = random;
+    /** The sequence of what is being drawn. */
+    private Random random;
+
+    private ScenarioGenerator(long seed, World world, Duration answerDelay) {
+        this.seed = seed;
+        this.random = createRandom(seed, "events");
         this.world = world;
         this.answerDelay = answerDelay;
         this.steps = StepNames.listPositions(world.plan(), Direction.FORWARD).toList();
-        this.families = new Simulation(world, new Chosen(Map.of()), new Coverage()).listFaults();
+        this.names = steps.stream().map(StepNames::nameOf).toList();
+        this.families = new Simulation(world, new Chosen(Map.of())).listFaults();
+        this.all = families.stream().flatMap(List::stream).toList();
     }
 
     static Scenario generate(Strategy strategy, long seed) {
         Chosen options = Chosen.draw(Scenario.listOptions(strategy), name -> createRandom(seed, name));
         ScenarioGenerator generator = new ScenarioGenerator(
-                createRandom(seed, "events"),
-                strategy.createWorld(seed, options),
-                options.duration(Scenario.ANSWER_DELAY));
+                seed, strategy.createWorld(seed, options), options.duration(Scenario.ANSWER_DELAY));
         return new Scenario(strategy, seed, options, generator.drawEvents());
     }
 
@@ -60,7 +70,22 @@ final class ScenarioGenerator {
     }
 
     private List<Event> drawEvents() {
-        List<Fault> all = families.stream().flatMap(List::stream).toList();
+        drawSwarm();
+        for (Fault fault : world.listIndependentFaults()) {
+            if (drawsOneIn(SEEDS_PER_INDEPENDENT_FAULT, fault.name())) {
+                place(fault);
+            }
+        }
+        if (drawsOneIn(SEEDS_PER_LATE_ROLLBACK, "late rollback")) {
+            drawLateRollback();
+        }
+        events.sort(Comparator.comparing(
+                        (Event event) -> names.contains(event.step()) ? names.indexOf(event.step()) : names.size())
+                .thenComparing(Event::delay));
+        return events;
+    }
+
+    private void drawSwarm() {
         List<Fault> pool = random.nextBoolean() ? findFamily(pick(all)) : all;
         List<Fault> kinds = Stream.generate(() -> pick(pool))
                 .limit(random.nextInt(1, MAX_KINDS + 1))
@@ -76,11 +101,37 @@ final class ScenarioGenerator {
                         pick(random.nextInt(3) > 0 ? findFamily(fault) : all));
             }
         }
-        List<String> order = steps.stream().map(StepNames::nameOf).toList();
-        events.sort(Comparator.comparing(
-                        (Event event) -> order.contains(event.step()) ? order.indexOf(event.step()) : order.size())
-                .thenComparing(Event::delay));
-        return events;
+    }
+
+    /** Switches to the sequence of a purpose, and returns whether this seed has it. */
+    private boolean drawsOneIn(int seeds, String purpose) {
+        random = createRandom(seed, purpose);
+        return random.nextInt(seeds) == 0;
+    }
+
+    /** The rollback follows the seed's other events, which it would otherwise keep from happening. */
+    private void drawLateRollback() {
+        int end = world.plan().outline().findPointOfNoReturn().orElseThrow();
+        int lastEvent = events.stream()
+                .mapToInt(event -> names.indexOf(event.step()))
+                .max()
+                .orElse(0);
+        List<Position> late = steps.stream()
+                .dropWhile(step ->
+                        ClientGate.ofUndo(step.plan().steps().get(step.step())).isEmpty())
+                .filter(step -> step.step() >= lastEvent && step.step() <= end)
+                .toList();
+        if (late.isEmpty()) {
+            return;
+        }
+        Fault rollback = all.stream()
+                .filter(fault -> fault.name().equals("rollback"))
+                .findFirst()
+                .orElseThrow();
+        addAt(random.nextBoolean() ? steps.get(end) : pick(late), rollback);
+        if (random.nextBoolean()) {
+            add(pick(rollback.laterSteps()), drawDelay(LATER_STEP_TIME), pick(all));
+        }
     }
 
     private List<Fault> findFamily(Fault fault) {
@@ -100,6 +151,10 @@ final class ScenarioGenerator {
                 .flatMap(each ->
                         Collections.nCopies(world.weigh(each.findCurrentStep().orElseThrow(), fault), each).stream())
                 .toList());
+        addAt(position, fault);
+    }
+
+    private void addAt(Position position, Fault fault) {
         PlannedStep step = position.plan().steps().get(position.step());
         add(
                 StepNames.nameOf(position),
@@ -108,9 +163,9 @@ final class ScenarioGenerator {
     }
 
     private void add(String step, Duration delay, Fault fault) {
-        long seed = random.nextLong();
+        long argumentSeed = random.nextLong();
         events.add(new Event(
-                step, delay, fault.name(), Chosen.draw(fault.parameters(), name -> createRandom(seed, name))));
+                step, delay, fault.name(), Chosen.draw(fault.parameters(), name -> createRandom(argumentSeed, name))));
     }
 
     private Duration drawDelay(Duration span) {

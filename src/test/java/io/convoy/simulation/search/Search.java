@@ -16,7 +16,7 @@ final class Search {
     private final boolean shrinks;
     private final PrintStream out;
     private final List<KnownFailure> known = KnownFailure.listAll();
-    private final Coverage coverage = new Coverage();
+    private final Tally tally = new Tally();
     private final Map<String, List<Long>> seedsByKnownFailure = new TreeMap<>();
     private final List<Simulation.Result> failures = new ArrayList<>();
 
@@ -31,7 +31,8 @@ final class Search {
         double seconds = 0;
         for (long seed = firstSeed; seed < firstSeed + moves; seed++) {
             double start = readCpuSeconds();
-            Simulation.Result result = Simulation.run(ScenarioGenerator.generate(strategy, seed), coverage);
+            Simulation.Result result = Simulation.run(ScenarioGenerator.generate(strategy, seed));
+            tally.add(result);
             seconds += readCpuSeconds() - start;
 
             if (result.violation().isPresent() && !recordIfKnown(result)) {
@@ -51,7 +52,7 @@ final class Search {
                 failures.size(),
                 moves / seconds);
         seedsByKnownFailure.forEach((name, seeds) -> out.println("known failure " + name + ": seeds " + seeds));
-        out.println(coverage.describe(strategy));
+        tally.print(out);
         return List.copyOf(failures);
     }
 

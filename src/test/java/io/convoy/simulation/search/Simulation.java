@@ -34,7 +34,13 @@ final class Simulation {
     private static final Logger SERVER_LOG = Logger.getLogger("io.convoy");
 
     /** How a scenario has ended. */
-    record Result(Scenario scenario, Optional<Violation> violation, List<Trace.Line> trace) {
+    record Result(
+            Scenario scenario,
+            Optional<Violation> violation,
+            List<Trace.Line> trace,
+            String end,
+            Set<Exemption> exemptions,
+            Coverage coverage) {
 
         boolean hasSymptom(String symptom) {
             return violation.filter(found -> found.symptom.equals(symptom)).isPresent();
@@ -47,7 +53,7 @@ final class Simulation {
     }
 
     private final World world;
-    private final Coverage coverage;
+    private final Coverage coverage = new Coverage();
     private final LongMove move;
     private final SimulatedConvoy convoy;
     private final ConvoyFaults convoyFaults;
@@ -57,15 +63,15 @@ final class Simulation {
     private final OnCallInvariants onCall;
     private final UnattendedGateInvariants gates;
     private final WindowInvariants windows;
+    private final RestInvariants rest;
     private final Set<String> reachedSteps = new HashSet<>();
     private String step = "";
     private Instant steppedAt = VirtualTime.now();
     private Instant faultsEndAt = VirtualTime.now();
     private boolean hasHadFault;
 
-    Simulation(World world, Chosen options, Coverage coverage) {
+    Simulation(World world, Chosen options) {
         this.world = world;
-        this.coverage = coverage;
         this.windows = WindowInvariants.of(options);
         this.move = new LongMove(
                 world.beans(), world, WindowInvariants.toProgramText(options), options.duration(Scenario.ANSWER_DELAY));
@@ -75,6 +81,7 @@ final class Simulation {
                 .toList();
         this.operator = new OnCallOperator(convoy, world);
         this.trace = convoy.get(Trace.class);
+        this.rest = new RestInvariants(convoy, time -> WindowInvariants.isClosed(options, time));
         this.onCall = new OnCallInvariants(world, convoy);
         this.gates = new UnattendedGateInvariants(world, convoy, move::hasAnsweredEarly);
         if (GateOptions.hasLongQuietTime(options)) {
@@ -83,16 +90,19 @@ final class Simulation {
     }
 
     static Result run(Scenario scenario) {
-        return run(scenario, new Coverage());
-    }
-
-    static Result run(Scenario scenario, Coverage coverage) {
+        Exemption.drainApplied();
         Simulation simulation = new Simulation(
-                scenario.strategy().createWorld(scenario.seed(), scenario.options()), scenario.options(), coverage);
+                scenario.strategy().createWorld(scenario.seed(), scenario.options()), scenario.options());
         scenario.events().forEach(event -> event.arguments()
                 .requireAmong(simulation.findFault(event).parameters()));
         Optional<Violation> violation = simulation.findViolation(scenario.events());
-        return new Result(scenario, violation, simulation.trace.lines());
+        return new Result(
+                scenario,
+                violation,
+                simulation.trace.lines(),
+                simulation.convoy.state().word(),
+                Exemption.drainApplied(),
+                simulation.coverage);
     }
 
     List<List<Fault>> listFaults() {
@@ -100,7 +110,8 @@ final class Simulation {
     }
 
     private Fault findFault(Event event) {
-        return Stream.concat(faults.stream().flatMap(List::stream), world.listScriptedFaults().stream())
+        return Stream.concat(faults.stream(), Stream.of(world.listIndependentFaults(), world.listScriptedFaults()))
+                .flatMap(List::stream)
                 .filter(fault -> fault.name().equals(event.fault()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no such fault: " + event));
@@ -126,6 +137,7 @@ final class Simulation {
         convoy.get(ConvoyLink.class).observeChanges(change -> trace.record("Convoy: " + change));
         VirtualTime.observeEvents(() -> world.checkInvariants(convoy.isUp()));
         convoy.get(ConvoyLink.class).observeChanges(windows::recordChange);
+        convoy.get(ConvoyLink.class).observeChanges(rest::recordChange);
         world.begin(convoy);
         for (int polls = 0; !convoy.state().isFinal(); polls++) {
             followStep(events);
@@ -139,6 +151,7 @@ final class Simulation {
                 onCall.observe();
                 attempt.ifPresent(polled -> gates.observe(position, polled));
                 windows.checkPoll(convoy, position, polledAt, attempt);
+                attempt.ifPresent(polled -> rest.checkPoll(position, polledAt, polled));
             });
             if (!convoy.state().isFinal() && position.isSameAs(convoy.position())) {
                 checkProgress(polls);
@@ -146,8 +159,8 @@ final class Simulation {
         }
         Instant end = Collections.max(List.of(faultsEndAt, VirtualTime.now())).plus(TIME_TO_RESTORE_LEASES);
         VirtualTime.advanceTo(() -> end);
+        rest.checkEnd();
         world.checkEnd(convoy.state());
-        coverage.recordEnd(convoy.state());
     }
 
     /** Schedules the events of a step that the run reaches for the first time. */
@@ -160,6 +173,7 @@ final class Simulation {
         }
         if (reachedSteps.add(step)) {
             convoyFaults.backUp();
+            coverage.recordPlan(convoy.position().plan());
             events.stream()
                     .filter(event -> event.step().equals(step))
                     .forEach(event -> VirtualTime.after(event.delay(), () -> inject(event)));

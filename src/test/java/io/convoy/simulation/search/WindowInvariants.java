@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 /** Defines a scenario's windows, and checks its copy window without the production's list of allowed steps. */
 public final class WindowInvariants {
 
+    private static final int NIGHT_FROM_HOUR = 22;
     private static final int COPIES_FROM_HOUR = 6;
     private static final int COPIES_TO_HOUR = 18;
     private static final Pattern DISRUPTIVE_CALL = Pattern.compile(
@@ -44,6 +45,13 @@ public final class WindowInvariants {
             int hour = time.atOffset(ZoneOffset.UTC).getHour();
             return hasCopyWindow(options) && hour >= COPIES_FROM_HOUR && hour < COPIES_TO_HOUR;
         });
+    }
+
+    static boolean isClosed(Chosen options, Instant time) {
+        int hour = time.atOffset(ZoneOffset.UTC).getHour();
+        return options.is(Scenario.WINDOW, "nights")
+                && hour >= (hasCopyWindow(options) ? COPIES_TO_HOUR : COPIES_FROM_HOUR)
+                && hour < NIGHT_FROM_HOUR;
     }
 
     private static boolean hasCopyWindow(Chosen options) {

@@ -20,6 +20,11 @@ public interface World extends LongMoveWorld {
     /** Lists the faults in families of related ones, such as those of machines. A repeated fault is more likely. */
     List<List<Fault>> listFaults(SimulatedConvoy convoy);
 
+    /** Lists the faults that are each drawn from their own random sequence. A new one leaves every seed's other events as they are. */
+    default List<Fault> listIndependentFaults() {
+        return List.of();
+    }
+
     /** Lists the faults that only written scenarios have. The generator does not draw them. */
     default List<Fault> listScriptedFaults() {
         return List.of();

@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
+import io.convoy.engine.cassandra.reaper.SimulatedReaper;
 import io.convoy.inventory.importer.binding.InventorySnippets;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.model.CassandraStep;
@@ -54,8 +55,12 @@ public final class AddDatacenterStrategy implements Strategy {
 
     private static final Choice PAXOS = Choice.of("paxos", "v1", "v1", "v1", "v2");
 
-    /** Only written scenarios choose {@code yes}: a further datacenter at the old site, which keeps its nodes and clients. */
-    private static final Choice STAYING = Choice.of("staying", "no");
+    /** A further datacenter at the old site, which keeps its nodes and clients. */
+    private static final Choice STAYING = Choice.ofRare("staying", "no", "yes", 12);
+
+    public static final Choice REAPER = Choice.ofRare("reaper", "no", "yes", 12);
+    public static final Choice ROLES = Choice.ofRare("roles", "unlimited", "limited", 12);
+    public static final Choice VIEW = Choice.ofRare("view", "no", "yes", 25);
 
     /** A sample leaves something out only if the keyspace has several parts. */
     private static final int MIN_SAMPLED_GIGABYTES = 9;
@@ -72,7 +77,7 @@ public final class AddDatacenterStrategy implements Strategy {
             version: %s
             environment: production
             datacenters: [%s]
-            access: {contactPoints: ["127.0.1.1:9042"], credentials: "env:OPERATOR"}
+            access: {contactPoints: ["127.0.1.1:9042"], credentials: "env:OPERATOR"%s}
             target:
               strategy: cassandra-add-datacenter
               datacenters: [%s]
@@ -108,6 +113,9 @@ public final class AddDatacenterStrategy implements Strategy {
                 KEEP_OLD_DATA,
                 CLIENTS_QUIET,
                 STAYING,
+                REAPER,
+                ROLES,
+                VIEW,
                 PLANNED_BY);
     }
 
@@ -148,6 +156,20 @@ public final class AddDatacenterStrategy implements Strategy {
         if (options.is(PAXOS, "v2")) {
             ring.usePaxosV2();
         }
+        if (options.is(REAPER, "yes")) {
+            ring.addReaper();
+        }
+        if (options.is(ROLES, "limited")) {
+            ring.limitRoles();
+        }
+        if (options.is(VIEW, "yes")) {
+            ring.createView();
+        }
+    }
+
+    /** Returns a further key of {@code access}, or nothing. */
+    public static String describeReaper(Chosen options) {
+        return options.is(REAPER, "yes") ? ", " + SimulatedReaper.ACCESS : "";
     }
 
     private static int selectMinGigabytes(Chosen options) {
@@ -169,6 +191,7 @@ public final class AddDatacenterStrategy implements Strategy {
                         join(datacenters, number -> "{name: old%d, %s}"
                                         .formatted(number, listNodes(number, countNodes(OLD_NODES, options))))
                                 + describeStayingDatacenter(options),
+                        describeReaper(options),
                         join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
                                 .formatted(number, number, describeNewNodes(number, options))),
                         options.text(COMPARE))
@@ -210,6 +233,7 @@ public final class AddDatacenterStrategy implements Strategy {
         return List.of(
                 "client",
                 "deleted-rows",
+                "downtime",
                 "early-reads",
                 "hints",
                 "keyspace",

@@ -248,11 +248,16 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                 .map(CassandraStep.VerifyDatacenter.class::cast)
                 .findFirst()
                 .orElseThrow();
-        if (action == ClientGate.Action.STOP) {
-            simulated.clients.stop(next.source());
+        Clients.Application application = simulated.clients.getApplication(next.source());
+        if (action != ClientGate.Action.STOP) {
+            String destination = position.direction() == RunState.Direction.BACK ? next.source() : next.datacenter();
+            simulated.transactions.checkStart(application.datacenter, destination);
+            simulated.clients.start(next.source(), destination);
         } else {
-            simulated.clients.start(
-                    next.source(), position.direction() == RunState.Direction.BACK ? next.source() : next.datacenter());
+            if (application.isRunning) {
+                simulated.transactions.interrupt(application.datacenter);
+            }
+            simulated.clients.stop(next.source());
         }
         checkDataAndNodes();
     }

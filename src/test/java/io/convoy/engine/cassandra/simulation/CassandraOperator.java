@@ -29,6 +29,7 @@ final class CassandraOperator {
     private static final Pattern CLIENT_OBJECTION = Pattern.compile("early-reads:\\w+|client:requests@\\S+Z");
     private static final Pattern DOWNTIME_OBJECTION = Pattern.compile("restore:downtime@[0-9T:-]+Z");
     private static final Pattern RESTORE_OBJECTION = Pattern.compile("restore:[0-9T:-]+Z");
+    private static final Pattern CANCELLATION_OBJECTION = Pattern.compile("downtime:[\\w.-]+/\\d+");
     private static final Pattern UNREAD_NODES =
             Pattern.compile("continues when (.+) can be read.*If the run has deleted them");
     private static final Pattern REVIVAL_OBJECTION = Pattern.compile("deleted-rows:(\\w+\\.\\w+)");
@@ -49,6 +50,7 @@ final class CassandraOperator {
     boolean followRemedy(String message) {
         return resetSettings(new ResetRequest(message))
                 || stopStrayClient(message)
+                || waive(CANCELLATION_OBJECTION, message)
                 || stopClients(message)
                 || moveClientsBack(message)
                 || moveClientsAgain(message)

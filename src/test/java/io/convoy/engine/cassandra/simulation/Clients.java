@@ -51,6 +51,10 @@ final class Clients {
         return byOldDatacenter.values();
     }
 
+    Application getApplication(String oldDatacenter) {
+        return Objects.requireNonNull(byOldDatacenter.get(oldDatacenter));
+    }
+
     List<String> listUsedDatacenters() {
         return listApplications().stream()
                 .filter(application -> application.isRunning)
@@ -61,6 +65,7 @@ final class Clients {
     /** Starts the application of an old datacenter in a datacenter, or moves it there. */
     void start(String oldDatacenter, String datacenter) {
         Application application = byOldDatacenter.computeIfAbsent(oldDatacenter, Application::new);
+        cluster.transactions.finish(application.datacenter);
         if (!application.datacenter.equals(datacenter)) {
             application.datacenter = datacenter;
             application.movedAt = VirtualTime.now();
@@ -75,7 +80,7 @@ final class Clients {
     }
 
     void stop(String oldDatacenter) {
-        Objects.requireNonNull(byOldDatacenter.get(oldDatacenter)).isRunning = false;
+        getApplication(oldDatacenter).isRunning = false;
         reconnect();
     }
 

@@ -7,9 +7,12 @@ import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Judges how Convoy treats the nodes: its permits, its schema freeze, its temporary settings and its deletions. */
@@ -36,6 +39,7 @@ final class ClusterInvariants {
 
     void check() {
         job.findPermitTime().ifPresent(this::checkPermit);
+        cluster.roles.checkAccess(cluster.clients);
         if (cluster.clients.isStrayStranded()) {
             throw Invariant.DURABILITY.violated(
                     "stranded-client",
@@ -76,22 +80,46 @@ final class ClusterInvariants {
         boolean isDisturbed = !isConvoyUp || !cluster.link.isOpen() || !ring.areConnected(ring.members);
         disturbedAt = isDisturbed ? VirtualTime.now() : disturbedAt;
         // The manual allows a late gap if a call takes longer than expected. On overloaded nodes, that has no bound.
-        unfrozenAt = isDisturbed || !isFrozen || cluster.repairs.isSlowOneRunning() ? VirtualTime.now() : unfrozenAt;
+        unfrozenAt = !isFrozen || Exemption.LATE_GAP.applyIf(isDisturbed || cluster.repairs.isSlowOneRunning())
+                ? VirtualTime.now()
+                : unfrozenAt;
         if (since(unfrozenAt)
                         .compareTo(longestFreeze.multipliedBy(3).dividedBy(2).plus(MONITOR_DELAY))
                 > 0) {
             throw Invariant.PROTECTION.violated("long-freeze", "drops have been refused since " + unfrozenAt);
         }
-        if (!isFrozen
-                && cluster.streams
-                        .listSessions()
-                        .anyMatch(session -> session.rebuild.startedAt().isAfter(disturbedAt.plus(MONITOR_DELAY))
-                                && since(session.rebuild.startedAt()).toSeconds() < 10)) {
-            throw Invariant.PROTECTION.violated("unfrozen-stream", "a rebuild begins while no node refuses drops");
+        if (cluster.streams.isStreaming()) {
+            cluster.streams
+                    .listSessions()
+                    .map(session -> session.rebuild.startedAt())
+                    .filter(start -> since(start).toSeconds() < 10)
+                    .max(Comparator.naturalOrder())
+                    .ifPresent(this::checkStartOfRebuild);
+        }
+    }
+
+    /** A guardrail binds only its own node, so one node without it lets a job drop the table. */
+    private void checkStartOfRebuild(Instant start) {
+        List<Server> unfrozen =
+                ring.members.stream().filter(server -> !server.refusesDrops()).toList();
+        if (!unfrozen.isEmpty()
+                && !Exemption.DISTURBED_FREEZE.applyIf(!start.isAfter(disturbedAt.plus(MONITOR_DELAY)))) {
+            throw Invariant.PROTECTION.violated(
+                    "unfrozen-stream", "a rebuild begins while " + unfrozen + " allow drops");
+        }
+        if (cluster.reaper.isRepairing()
+                && !Exemption.FORGOTTEN_REAPER_CHANGE.applyIf(cluster.reaper.hasForgottenChange())) {
+            throw Invariant.PROTECTION.violated(
+                    "repair-during-stream", "a rebuild begins while Reaper's schedule is active");
         }
     }
 
     void checkEnd(RunState end) {
+        checkReplicasOfClients();
+        if (cluster.reaper.isPaused()
+                && !Exemption.FORGOTTEN_REAPER_CHANGE.applyIf(cluster.reaper.hasForgottenChange())) {
+            throw Invariant.PROTECTION.violated("lease-left", "Reaper is paused after the run is " + end.word());
+        }
         checkStayingDatacenter();
         if (end instanceof RunState.Succeeded) {
             ring.departed.stream()
@@ -115,6 +143,17 @@ final class ClusterInvariants {
                         "unfinished",
                         "the run is " + end.word() + ", but " + server + " is a member of " + server.datacenter
                                 + " and the clients use " + cluster.clients.listUsedDatacenters());
+            }
+        }
+    }
+
+    /** An abandoned run may leave clients on either side, but only where they can log in and have all their replicas. */
+    private void checkReplicasOfClients() {
+        for (String datacenter : cluster.clients.listUsedDatacenters()) {
+            if (ring.replicationOf("data1").replicasIn(datacenter) < cluster.replicas
+                    || ring.replicationOf("system_auth").replicasIn(datacenter) == 0) {
+                throw Invariant.DURABILITY.violated(
+                        "stranded-client", "clients use " + datacenter + ", which lacks replicas");
             }
         }
     }

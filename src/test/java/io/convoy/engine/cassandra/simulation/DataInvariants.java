@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.engine.cassandra.simulation.Clients.Application;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,9 @@ final class DataInvariants {
             cluster.clients.listApplications().forEach(application -> checkReadable(row, application));
             checkLastCopy(row);
             for (int number = 1; number <= cluster.shape.datacenters(); number++) {
-                if (haveReplicasMoved) {
+                if (haveReplicasMoved
+                        || (rows.damaged.contains(row)
+                                && ring.listReplicas(row, "new" + number).isEmpty())) {
                     checkCopy(row, "old" + number, "new" + number);
                 }
                 if (rows.damaged.contains(row)) {
@@ -88,18 +91,20 @@ final class DataInvariants {
             return;
         }
         Cell promised = promises.getOrDefault(row, Cell.NONE);
-        if (!canQuorumMiss(row, promised, application.datacenter, application.movedAt.minus(HINTS_IN_FLIGHT))) {
+        if (!canQuorumMiss(row, promised, application.datacenter, Instant.MAX)
+                || Exemption.HINTS_IN_FLIGHT.applyIf(!canQuorumMiss(
+                        row, promised, application.datacenter, application.movedAt.minus(HINTS_IN_FLIGHT)))) {
             return;
         }
-        if (rows.damaged.contains(row)
-                || destroyedDeletions.contains(promised)
-                || (row.canPurge(promised) && isRevivalAccepted(row, application))) {
+        if (Exemption.DESTROYED_BY_FAULT.applyIf(rows.damaged.contains(row))
+                || Exemption.DESTROYED_DELETION.applyIf(destroyedDeletions.contains(promised))
+                || Exemption.PURGED_DELETION.applyIf(row.canPurge(promised) && isRevivalAccepted(row, application))) {
             promises.remove(row);
             return;
         }
-        if (cluster.allowance.allowsStaleRow(row, application.datacenter)
-                || isOvertakenUnderClients(row, promised, application)
-                || (promised.kind() == Cell.Kind.ABSENT
+        if (Exemption.STALE_UNTIL_LAST_PASS.applyIf(cluster.allowance.allowsStaleRow(row, application.datacenter))
+                || Exemption.OVERTAKEN_DELETION.applyIf(isOvertakenUnderClients(row, promised, application))
+                || Exemption.TRUNCATED_IN_LATE_COPY.applyIf(promised.kind() == Cell.Kind.ABSENT
                         && mayTruncatedRowsBeBack.test(row.table.keyspace(), application.datacenter))) {
             return;
         }
@@ -190,7 +195,8 @@ final class DataInvariants {
                         .anyMatch(replica -> has(replica, row, cell, Instant.MIN))) {
             return;
         }
-        if (!rows.damaged.contains(row) && !cluster.allowance.allowsLoss(row)) {
+        if (!Exemption.DESTROYED_BY_FAULT.applyIf(rows.damaged.contains(row))
+                && !Exemption.JOINT_LOSS_IN_LAST_PASS.applyIf(cluster.allowance.allowsLoss(row))) {
             throw Invariant.DURABILITY.violated("destroyed", "no replica has " + describe(row, cell));
         }
         row.acknowledged = Cell.NONE;
@@ -218,15 +224,13 @@ final class DataInvariants {
 
     /** A new replica that copies what a fault has left on its source is no worse than that source. */
     private void forgetWriteLostBeforeCopy(SampleRow row, String source, String target) {
-        if (ring.listReplicas(row, target).isEmpty()) {
-            checkCopy(row, source, target);
-        } else if (!cluster.streams.datacentersWithRebuild.contains(target)) {
+        if (!cluster.streams.datacentersWithRebuild.contains(target)) {
             dueByNewDatacenter
                     .getOrDefault(target, new HashMap<>())
                     .computeIfPresent(
                             row,
-                            (key, due) -> ring.listReplicas(row, source).stream()
-                                            .anyMatch(replica -> due.isNewerThan(row.readOn(replica)))
+                            (key, due) -> Exemption.LOST_BEFORE_COPY.applyIf(ring.listReplicas(row, source).stream()
+                                            .anyMatch(replica -> due.isNewerThan(row.readOn(replica))))
                                     ? Cell.NONE
                                     : due);
         }

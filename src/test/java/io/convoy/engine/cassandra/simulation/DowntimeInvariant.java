@@ -11,7 +11,9 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.StepRole;
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.SimulatedWebhook;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.util.HashSet;
@@ -70,7 +72,7 @@ final class DowntimeInvariant {
         isTicking = false;
         if (findStartGate().filter(start -> !openedStarts.contains(start)).isPresent()
                 && !isAskedToStartOn("old")
-                && canConvoyReturnClients()) {
+                && !Exemption.UNBOUNDED_DOWNTIME.applyIf(!canConvoyReturnClients())) {
             stoppedFor = stoppedFor.plus(TICK);
             if (stoppedFor.compareTo(BOUND) >= 0) {
                 // The simulation leaves out idle polls, which the server would make.
@@ -101,7 +103,9 @@ final class DowntimeInvariant {
     }
 
     private boolean isAskedToStartOn(String side) {
-        return convoy.state().reason().contains(" started on " + side);
+        return convoy.state().reason().contains(" started on " + side)
+                || (convoy.state().reason().contains("The webhook")
+                        && convoy.get(SimulatedWebhook.class).latestPurpose().startsWith("start clients on " + side));
     }
 
     private Optional<String> findStoppedSide() {

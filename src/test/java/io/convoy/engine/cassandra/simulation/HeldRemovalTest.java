@@ -27,19 +27,14 @@ class HeldRemovalTest {
         try (BusyCassandraWorld world = new BusyCassandraWorld(shape, 1)) {
             ServerRing ring = world.simulated.ring;
             LongMove move = new LongMove(world.beans, world, LongMove.ALWAYS, ANSWER_DELAY);
-            while (move.convoy().position().currentSteps().stream().noneMatch(DecommissionNode.class::isInstance)) {
-                assertThat(move.convoy().state().isDriven()).isTrue();
-                move.pollAndWait(attempt -> {});
-            }
+            move.pollUntil(() ->
+                    move.convoy().position().currentSteps().stream().anyMatch(DecommissionNode.class::isInstance));
             List<String> oldSeeds = List.of(ring.listMembers("old1").get(0).address);
             ring.members.forEach(server -> server.seeds = oldSeeds);
             Instant heldAt = VirtualTime.now();
             world.job.begin(() -> true);
 
-            while (readPermission(world).allowed()) {
-                assertThat(move.convoy().state().isDriven()).isTrue();
-                move.pollAndWait(attempt -> {});
-            }
+            move.pollUntil(() -> !readPermission(world).allowed());
             assertThat(readPermission(world).reason()).contains("is removing a datacenter");
             assertThat(readPermission(world).awaitsGap())
                     .as("a refused job is remembered")

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.simulation;
 
+import io.convoy.engine.cassandra.reaper.SimulatedReaper;
 import io.convoy.migration.plan.model.Replication;
 import io.convoy.simulation.Beans;
 import java.time.Instant;
@@ -35,6 +36,19 @@ public final class HostedRing {
 
     public String allocateAddress() {
         return cluster.membership.allocateAddress();
+    }
+
+    void addReaper() {
+        SimulatedReaper.serve(cluster.reaper, beans);
+    }
+
+    void limitRoles() {
+        cluster.roles.limitToOwnDatacenters(ring);
+    }
+
+    /** The view has no sample rows. */
+    void createView() {
+        ring.createTable("data1", "by_value", 0, SimulatedCluster.DEFAULT_GC_GRACE);
     }
 
     void usePaxosV2() {

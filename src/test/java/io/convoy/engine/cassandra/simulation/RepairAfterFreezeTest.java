@@ -26,10 +26,7 @@ class RepairAfterFreezeTest {
             SimulatedCluster cluster = world.simulated;
             LongMove move = new LongMove(world.beans, world, LongMove.ALWAYS, FIVE_MINUTES);
             world.job.begin(() -> true);
-            while (!cluster.streams.isStreaming()) {
-                assertThat(move.convoy().state().isDriven()).isTrue();
-                move.pollAndWait(attempt -> {});
-            }
+            move.pollUntil(cluster.streams::isStreaming);
             Server dead = cluster.ring.listMembers("new1").get(0);
             world.life.takeAway("replacement", dead, FIVE_MINUTES, () -> {
                 cluster.membership.destroy(dead);

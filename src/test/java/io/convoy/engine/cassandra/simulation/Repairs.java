@@ -62,6 +62,7 @@ final class Repairs {
         final Map<List<Server>, List<Span>> sessions;
         final Instant startedAt = VirtualTime.now();
         final List<Transfer> transfers = new ArrayList<>();
+        final List<Runnable> commits = new ArrayList<>();
         boolean isSlow;
 
         /** Until the trees are built, this leaves out the wait for other streams. */
@@ -111,7 +112,10 @@ final class Repairs {
 
     private void validate(Command command) {
         boolean isPaxosOnly = command.request.isSet("paxosOnly");
-        if (!isPaxosOnly) {
+        if (isPaxosOnly) {
+            command.sessions.forEach((replicas, spans) ->
+                    command.commits.add(cluster.transactions.beginRepair(listRows(command, spans), replicas)));
+        } else {
             command.sessions.forEach((replicas, spans) -> compareTrees(command, replicas, spans));
         }
         command.isSlow = command.startedAt.isBefore(overloadedUntil);
@@ -129,10 +133,7 @@ final class Repairs {
         String keyspace = command.request.keyspace();
         double size = command.measure(List.of(Span.RING));
         cluster.rows.flush(replicas, command.tables);
-        List<SampleRow> rows = spans.stream()
-                .flatMap(span -> cluster.rows.listIn(keyspace, span))
-                .filter(row -> command.tables.contains(row.table))
-                .toList();
+        List<SampleRow> rows = listRows(command, spans);
         for (Server receiver : command.listReceivers(replicas)) {
             for (Server sender : replicas) {
                 if (!sender.equals(receiver)) {
@@ -146,6 +147,13 @@ final class Repairs {
                 }
             }
         }
+    }
+
+    private List<SampleRow> listRows(Command command, List<Span> spans) {
+        return spans.stream()
+                .flatMap(span -> cluster.rows.listIn(command.request.keyspace(), span))
+                .filter(row -> command.tables.contains(row.table))
+                .toList();
     }
 
     private Instant queueValidations(Command command) {
@@ -173,7 +181,7 @@ final class Repairs {
             fail(command::equals, "Stream failed");
             return;
         }
-        List<Runnable> arrivals = new ArrayList<>();
+        List<Runnable> arrivals = new ArrayList<>(command.commits);
         command.endsAt = VirtualTime.now();
         for (Transfer transfer : command.transfers) {
             Server sender = transfer.sender();

@@ -32,6 +32,10 @@ final class ServerRing {
             return name.equals("tallies");
         }
 
+        boolean isView() {
+            return name.equals("by_value");
+        }
+
         boolean hasTtl() {
             return name.equals("sessions");
         }

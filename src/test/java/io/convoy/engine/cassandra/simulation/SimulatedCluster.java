@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.simulation;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.convoy.Stubs;
+import io.convoy.engine.cassandra.reaper.SimulatedReaper;
 import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import io.convoy.migration.provision.PortProbe;
 import io.convoy.simulation.ConvoyLink;
@@ -42,6 +43,9 @@ public final class SimulatedCluster {
     final Divergence divergence;
     final Clients clients;
     final Membership membership;
+    final OpenTransactions transactions = new OpenTransactions(this);
+    final LimitedRoles roles = new LimitedRoles();
+    final SimulatedReaper reaper;
     final ConvoyLink link;
 
     String version = "5.0.9";
@@ -66,6 +70,7 @@ public final class SimulatedCluster {
 
     SimulatedCluster(ClusterShape shape, Random random, Random requests, ConvoyLink link) {
         this.link = link;
+        this.reaper = new SimulatedReaper(link);
         this.shape = shape;
         this.ring = new ServerRing(random);
         this.rows = new SampleRows(ring);

@@ -120,7 +120,13 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
     private void change(Server server, String statement, List<Object> values) {
         String[] quoted = statement.split("\"", -1);
         switch (quoted[0].strip()) {
-            case "CREATE ROLE", "ALTER ROLE" -> cluster.ring.superusers.add(quoted[1]);
+            case "CREATE ROLE", "ALTER ROLE" -> {
+                if (quoted[2].startsWith(" WITH ACCESS TO")) {
+                    cluster.roles.alter(quoted[1], quoted[2]);
+                } else {
+                    cluster.ring.superusers.add(quoted[1]);
+                }
+            }
             case "DROP ROLE IF EXISTS" -> cluster.ring.superusers.remove(quoted[1]);
             case "ALTER KEYSPACE" ->
                 cluster.ring.replicate(

@@ -30,7 +30,9 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                                 "full_ranges", keyspace.getValue()));
             case "system_schema.keyspaces" -> ring.keyspaces.keySet().stream().map(this::describeKeyspace);
             case "system_schema.tables", "system_views.disk_usage" ->
-                ring.listTables().stream().map(this::describeTable);
+                ring.listTables().stream().filter(table -> !table.isView()).map(this::describeTable);
+            case "system_schema.views" ->
+                ring.listTables().stream().filter(Table::isView).map(this::describeTable);
             case "system_schema.columns" ->
                 ring.listTables().stream()
                         .flatMap(table -> Stream.of(
@@ -62,10 +64,8 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 cluster.repairs
                         .listKeyspacesCoordinatedBy(server)
                         .map(keyspace -> Map.of("keyspace_name", keyspace, "completed", false));
-            case "system_schema.views",
-                    "system.built_views",
-                    "system_views.sstable_tasks",
-                    "system_auth.network_permissions" -> Stream.empty();
+            case "system_auth.network_permissions" -> cluster.roles.listRows();
+            case "system.built_views", "system_views.sstable_tasks" -> Stream.empty();
             default -> throw new AssertionError("The simulation has no table " + name);
         };
     }
@@ -103,7 +103,7 @@ record SystemTables(SimulatedCluster cluster, Server server) {
         return Map.of(
                 "keyspace_name",
                 table.keyspace(),
-                "table_name",
+                table.isView() ? "view_name" : "table_name",
                 table.name(),
                 "id",
                 table.id(),

@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.simulation.AddDatacenterStrategy;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.inventory.importer.binding.InventorySnippets;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.simulation.search.Choice;
@@ -19,6 +20,7 @@ import io.convoy.simulation.search.Strategy;
 import io.convoy.simulation.search.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The clusters on machines with which the simulator searches {@code k8ssandra-new-cluster}. */
 public final class FromMachinesStrategy implements Strategy {
@@ -34,7 +36,7 @@ public final class FromMachinesStrategy implements Strategy {
             version: 5.0.9
             environment: production
             datacenters: [%s]
-            access: {contactPoints: ["127.0.1.1:9042"], credentials: "env:OPERATOR"}
+            access: {contactPoints: ["127.0.1.1:9042"], credentials: "env:OPERATOR"%s}
             target:
               strategy: k8ssandra-new-cluster
               datacenters: [%s]
@@ -62,7 +64,10 @@ public final class FromMachinesStrategy implements Strategy {
                 REBUILD,
                 KEEP_OLD_DATA,
                 TRANSACTIONS,
-                AddDatacenterStrategy.SPARE_TIME);
+                AddDatacenterStrategy.SPARE_TIME,
+                AddDatacenterStrategy.REAPER,
+                AddDatacenterStrategy.ROLES,
+                AddDatacenterStrategy.VIEW);
     }
 
     @Override
@@ -89,6 +94,7 @@ public final class FromMachinesStrategy implements Strategy {
         return InventorySnippets.readCluster(ENTRY.formatted(
                         join(datacenters, number -> "{name: old%d, %s}"
                                 .formatted(number, AddDatacenterStrategy.listNodes(number, options.number(OLD_NODES)))),
+                        AddDatacenterStrategy.describeReaper(options),
                         join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
                                 .formatted(number, number, NewClusterStrategy.RACKS)),
                         NewClusterStrategy.describeAccess("new", options),
@@ -101,7 +107,7 @@ public final class FromMachinesStrategy implements Strategy {
 
     @Override
     public List<Class<?>> listStepTypes() {
-        return List.of(
+        return NewClusterStrategy.addCassandraSteps(Stream.of(
                 KubernetesStep.CheckKubernetes.class,
                 KubernetesStep.ApplyCluster.class,
                 KubernetesStep.DeleteCluster.class,
@@ -109,7 +115,8 @@ public final class FromMachinesStrategy implements Strategy {
                 KubernetesStep.DetachCluster.class,
                 KubernetesStep.AwaitCluster.class,
                 KubernetesStep.HandOverCluster.class,
-                GeneralStep.RetireNodes.class);
+                CassandraStep.AddReaperSeeds.class,
+                GeneralStep.RetireNodes.class));
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.convoy.simulation.Beans;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.search.Chosen;
 import io.convoy.simulation.search.ConvoyFaults;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.World;
@@ -194,7 +195,7 @@ final class K8ssandraWorld implements World {
         invariants.checkOperatorsResumed();
         if (end instanceof RunState.RolledBack) {
             invariants.checkRolledBack();
-        } else if (end instanceof RunState.Succeeded && !owners.hasActedTooLate) {
+        } else if (end instanceof RunState.Succeeded && !Exemption.REAPPLIED_TOO_LATE.applyIf(owners.hasActedTooLate)) {
             invariants.checkMoved();
             if (invariants.mustKeepOldData) {
                 new OldDataRelease(oldSite, invariants, server.orElseThrow(), plan()).run();
@@ -221,6 +222,11 @@ final class K8ssandraWorld implements World {
     @Override
     public void act(Position position) {
         cassandra.act(position);
+    }
+
+    @Override
+    public void assertSafe(Position position) {
+        cassandra.assertSafe(position);
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.convoy.migration.plan.model.Replication;
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,10 +153,10 @@ final class KubernetesInvariants {
         OperatorDeployment operator = oldSite.controlPlane.k8ssandraOperator;
         protect(
                 !operator.isReconciling()
-                        || operator.wasResumedByOwner
                         || !oldSite.hasLiveCluster()
                         || !newSite.hasLiveCluster()
-                        || oldPods.stream().noneMatch(StatefulPod::isReady),
+                        || oldPods.stream().noneMatch(StatefulPod::isReady)
+                        || Exemption.RESUMED_OPERATOR.applyIf(operator.wasResumedByOwner),
                 "competing-operators",
                 "both k8ssandra-operators manage the ring");
         for (KubernetesCluster plane : oldSite.planes) {
@@ -211,14 +212,14 @@ final class KubernetesInvariants {
         for (KubernetesCluster plane : oldSite.planes) {
             for (StatefulPod pod : plane.pods) {
                 if (pod.node.filter(node -> node.isUp() && !node.isMember()).isPresent()
-                        && plane.cassOperator.isRunning()
-                        && !plane.cassOperator.wasResumedByOwner
-                        && !releasedPlanes.contains(plane)) {
+                        && plane.cassOperator.isRunning()) {
                     protect(
                             plane.api
-                                    .find(CASSANDRA_DATACENTER, pod.datacenter)
-                                    .map(Resource::isBeingDeleted)
-                                    .orElse(true),
+                                            .find(CASSANDRA_DATACENTER, pod.datacenter)
+                                            .map(Resource::isBeingDeleted)
+                                            .orElse(true)
+                                    || Exemption.RESUMED_OPERATOR.applyIf(
+                                            plane.cassOperator.wasResumedByOwner || releasedPlanes.contains(plane)),
                             "departed-node-managed",
                             "cass-operator would restart " + pod.name);
                 }
@@ -241,7 +242,7 @@ final class KubernetesInvariants {
                             keyspace + " is replicated as " + replication));
             return;
         }
-        checkGone(newSite, SECRET);
+        checkGone(newSite, SECRET, ResourceKind.CONFIG_MAP);
         oldSite.list(CASSANDRA_DATACENTER)
                 .forEach(datacenter -> protect(
                         !new CassandraDatacenter(datacenter).keepsVolumes(),

@@ -3,6 +3,7 @@ package io.convoy.engine.k8ssandra.simulation;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter;
+import io.convoy.engine.k8ssandra.model.MergePatch;
 import io.convoy.inventory.model.Datacenter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,8 @@ final class Manifests {
 
     static final List<String> LOGINS =
             List.of("orders-superuser", "orders-reaper", "orders-reaper-ui", "orders-medusa");
+
+    static final String CONFIG_MAP = "logging";
 
     private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -41,6 +44,13 @@ final class Manifests {
                 + (hasTools
                         ? "  reaper: {httpManagement: {enabled: false}}\n  medusa: {storageProperties: {bucketName: backups}}"
                         : ""));
+    }
+
+    static Map<String, Object> customise(Map<String, Object> cluster) {
+        return MergePatch.apply(cluster, parse("""
+                metadata: {labels: {team: shop}}
+                spec: {cassandra: {extraVolumes: {volumes: [{name: logging, configMap: {name: %s}}]}}}
+                """.formatted(CONFIG_MAP)));
     }
 
     static Map<String, Object> buildDeployment(String software, boolean isControlPlane) {

@@ -3,10 +3,13 @@ package io.convoy.engine.k8ssandra.simulation;
 import io.convoy.engine.cassandra.simulation.AddDatacenterStrategy;
 import io.convoy.engine.cassandra.simulation.HostedRing;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
+import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.operators.InMemoryPauseLedger;
 import io.convoy.engine.k8ssandra.operators.PauseLedger;
 import io.convoy.inventory.importer.binding.InventorySnippets;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.search.Choice;
@@ -16,9 +19,12 @@ import io.convoy.simulation.search.Strategy;
 import io.convoy.simulation.search.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The clusters and targets with which the simulator searches {@code k8ssandra-new-cluster}. */
 public final class NewClusterStrategy implements Strategy {
@@ -31,6 +37,20 @@ public final class NewClusterStrategy implements Strategy {
     static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
     static final Choice TRANSACTIONS = Choice.of("transactions", "no", "no", "no", "no", "yes");
     private static final Choice WEBHOOKS = Choice.of("datacenter-webhooks", "yes", "no");
+
+    /** The old cluster has a label of its owners, and its pods use a ConfigMap. */
+    private static final Choice CUSTOMISED = Choice.ofRare("customised", "no", "yes", 12);
+
+    /** Only stored plans of earlier releases have these steps. */
+    private static final Set<Class<?>> FORMER_STEPS =
+            Set.of(KubernetesStep.RebuildByOperator.class, KubernetesStep.ClearRebuildTask.class);
+
+    private static final Set<Class<?>> STEPS_FOR_MACHINES = Set.of(
+            GeneralStep.ProvisionNodes.class,
+            GeneralStep.RetireNodes.class,
+            CassandraStep.CheckSeeds.class,
+            CassandraStep.AddReaperSeeds.class);
+
     private static final int MANAGED_ROWS = 5;
     static final String RACKS = "racks: [{name: r1, nodes: 1}, {name: r2, nodes: 1}, {name: r3, nodes: 1}]";
 
@@ -43,7 +63,7 @@ public final class NewClusterStrategy implements Strategy {
         version: 5.0.9
         environment: production
         datacenters: [%s]
-        access: {kubernetes: {%s}}
+        access: {kubernetes: {%s}%s}
         target:
           strategy: k8ssandra-new-cluster
           datacenters: [%s]
@@ -70,7 +90,11 @@ public final class NewClusterStrategy implements Strategy {
                 KEEP_OLD_DATA,
                 TRANSACTIONS,
                 WEBHOOKS,
-                AddDatacenterStrategy.SPARE_TIME);
+                CUSTOMISED,
+                AddDatacenterStrategy.SPARE_TIME,
+                AddDatacenterStrategy.REAPER,
+                AddDatacenterStrategy.ROLES,
+                AddDatacenterStrategy.VIEW);
     }
 
     @Override
@@ -80,8 +104,14 @@ public final class NewClusterStrategy implements Strategy {
         World cassandra = AddDatacenterStrategy.createWorld(seed, options, entry, ring -> {
             sites.addAll(createSites(ring, options));
             Site oldSite = sites.get(0);
-            oldSite.adopt(Manifests.buildCluster(
-                    entry.datacenters(), options.is(DATA_PLANES, "yes"), options.is(TOOLS, "yes")));
+            Map<String, Object> manifest = Manifests.buildCluster(
+                    entry.datacenters(), options.is(DATA_PLANES, "yes"), options.is(TOOLS, "yes"));
+            if (options.is(CUSTOMISED, "yes")) {
+                oldSite.planes.forEach(plane -> plane.api.apply(
+                        ResourceKind.CONFIG_MAP, Manifests.CONFIG_MAP, Map.of("data", Map.of("level", "INFO"))));
+                manifest = Manifests.customise(manifest);
+            }
+            oldSite.adopt(manifest);
             oldSite.planes.forEach(plane -> plane.requiresDatacenterWebhook = options.is(WEBHOOKS, "yes"));
         });
         return new K8ssandraWorld(cassandra, sites.get(0), sites.get(1));
@@ -116,6 +146,7 @@ public final class NewClusterStrategy implements Strategy {
         return InventorySnippets.readCluster(ENTRY.formatted(
                         join(datacenters, number -> "{name: old%d, %s}".formatted(number, RACKS)),
                         describeAccess("old", options),
+                        AddDatacenterStrategy.describeReaper(options),
                         join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
                                 .formatted(number, number, RACKS)),
                         describeAccess("new", options),
@@ -138,7 +169,16 @@ public final class NewClusterStrategy implements Strategy {
 
     @Override
     public List<Class<?>> listStepTypes() {
-        return List.of(KubernetesStep.class.getPermittedSubclasses());
+        return addCassandraSteps(
+                Stream.of(KubernetesStep.class.getPermittedSubclasses()).filter(type -> !FORMER_STEPS.contains(type)));
+    }
+
+    static List<Class<?>> addCassandraSteps(Stream<Class<?>> own) {
+        return Stream.concat(
+                        own,
+                        new AddDatacenterStrategy()
+                                .listStepTypes().stream().filter(type -> !STEPS_FOR_MACHINES.contains(type)))
+                .toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.simulation;
 
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +54,8 @@ final class ClientListInvariant {
             if (client.restarts == 0) {
                 accused.remove(nameOf(client));
             } else if (isRestartHidden(client)) {
-                clients.listFormerProducerIds(client).forEach(id -> accused.remove("producer-id=" + id));
+                clients.listFormerProducerIds(client)
+                        .forEach(id -> Exemption.IDLE_PRODUCER_ID.applyIf(accused.remove("producer-id=" + id)));
             }
         }
         if (!accused.isEmpty()) {

@@ -17,7 +17,9 @@ import io.convoy.simulation.LongMove;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Fault;
+import io.convoy.simulation.search.GateOptions;
 import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.Invariant;
 import io.convoy.simulation.search.World;
@@ -165,7 +167,8 @@ class FaultyKafkaWorld implements World {
 
     @Override
     public void act(Position position) {
-        if (position.plan().steps().get(position.step()).apply() instanceof KafkaStep.LeaveClients) {
+        Step step = position.plan().steps().get(position.step()).apply();
+        if (step instanceof KafkaStep.LeaveClients || step instanceof GeneralStep.Webhook) {
             boolean isForward = position.direction() == RunState.Direction.FORWARD;
             operator.orElseThrow()
                     .restartClients(
@@ -187,7 +190,7 @@ class FaultyKafkaWorld implements World {
     private boolean wasNamed(RandomClient client) {
         String message = operator.orElseThrow().convoy().state().reason();
         return clientList.isListedAsNotRestarted(client, message)
-                || (!invariants.listFaults().isEmpty()
+                || Exemption.UNSEEN_CLIENT.applyIf(!invariants.listFaults().isEmpty()
                         && (namedClients.contains(client)
                                 || clientList.isListedAsUnknown(client, message)
                                 || message.contains("cannot see all clients")
@@ -266,7 +269,8 @@ class FaultyKafkaWorld implements World {
                 .filter(client -> clientList.isListedAsNotRestarted(client, message))
                 .forEach(namedClients::add);
         if (!kafka.topics.containsKey("orders")
-                && !shape.listRestartedEarly(clients).isEmpty()) {
+                && (!shape.listRestartedEarly(clients).isEmpty() || GateOptions.hasWebhook(shape.options()))) {
+            Exemption.UNSEEN_CLIENT.apply();
             // No broker shows a forgotten producer that has had nothing to write to since the cutover began.
             operator.orElseThrow()
                     .restartClients(

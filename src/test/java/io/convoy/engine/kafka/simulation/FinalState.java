@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.simulation;
 
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ final class FinalState {
     void check(RunState end, Set<String> faults) {
         checkSettings();
         if (end instanceof RunState.Abandoned) {
+            checkAbandoned();
             return;
         }
         boolean hasMoved = end instanceof RunState.Succeeded;
@@ -40,18 +42,37 @@ final class FinalState {
         require(kafka.quotas.isEmpty(), "leftover", "Convoy's quota remains");
         require(kafka.live.stream().noneMatch(kafka::isCordoned), "leftover", "a broker remains cordoned");
         kafka.listPartitions().forEach(partition -> checkReplicas(partition, hasMoved));
-        if (FAULTS_THAT_KEEP_THE_PLACEMENT.containsAll(faults)) {
-            originalReplicas.forEach((partition, original) -> require(
-                    hasMoved
-                            ? countRacks(partition) == (kafka.hasRacks ? partition.factor : 1)
-                            : partition.replicas.equals(original),
+        kafka.listPartitions().filter(originalReplicas::containsKey).forEach(partition -> {
+            List<Integer> original = originalReplicas.get(partition);
+            boolean isInPlace = hasMoved
+                    ? countRacks(partition) == (kafka.hasRacks ? partition.factor : 1)
+                    : partition.replicas.equals(original);
+            require(
+                    isInPlace
+                            || Exemption.PLACEMENT_AFTER_FAULT.applyIf(
+                                    !FAULTS_THAT_KEEP_THE_PLACEMENT.containsAll(faults)),
                     "misplaced",
-                    partition.id + " was on " + original + " and is on " + partition.replicas));
-        }
+                    partition.id + " was on " + original + " and is on " + partition.replicas);
+        });
+    }
+
+    /** The cluster may span both sides, but must work without Convoy. */
+    private void checkAbandoned() {
+        require(kafka.hasController(), "no-controller", "the cluster has no controller");
+        kafka.listPartitions()
+                .filter(partition -> !partition.id.topic().startsWith(PROBE_PREFIX))
+                .forEach(partition -> {
+                    require(partition.leader != VirtualPartition.NO_LEADER, "offline", partition.id + " has no leader");
+                    require(
+                            partition.replicas.size() >= partition.factor,
+                            "replicas-missing",
+                            partition.id + " is only on " + partition.replicas);
+                });
     }
 
     private long countRacks(VirtualPartition partition) {
         return partition.replicas.stream()
+                .filter(kafka.registered::containsKey)
                 .map(id -> kafka.getNode(id).rack())
                 .distinct()
                 .count();

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.simulation;
 
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Exemption;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,6 +46,7 @@ final class ReplicaLogs {
 
     /** Gives up the records that a fault has taken from a broker which Kafka may elect. */
     void excuseLossOn(int broker) {
+        Exemption.DESTROYED_BY_FAULT.applyIf(!getLog(broker).contains(acknowledged));
         acknowledged = acknowledged.findCommonPrefix(getLog(broker));
         startOffset = Math.min(startOffset, acknowledged.endOffset);
     }

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.simulation;
 
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.Trace;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import io.convoy.simulation.search.Violation;
 import java.time.Duration;
@@ -88,8 +89,8 @@ final class SharedClusterInvariants {
                 && client.cutOffSince
                         .filter(since -> since.plus(LONGEST_CUT_OFF).isBefore(clients.getAdvancedTo()))
                         .isPresent()
-                && !isHiddenByOthers(client)
-                && listFaults().isEmpty()) {
+                && !Exemption.HIDDEN_PRODUCER.applyIf(isHiddenByOthers(client))
+                && !Exemption.RESCUE_AFTER_FAULT.applyIf(!listFaults().isEmpty())) {
             breaches.add(Invariant.PROTECTION.violated(
                     "client-cut-off", client.name + " has not reached its leader for a minute"));
         }

@@ -1,8 +1,11 @@
 package io.convoy.engine.kafka.simulation.twoclusters;
 
+import io.convoy.common.base.SecretReference;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ClientPatterns;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.Owner;
+import io.convoy.simulation.SimulatedWebhook;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -39,6 +42,9 @@ final class Client {
     final Outage idleness = new Outage();
     final Outage cutFromDestination = new Outage();
 
+    /** Its consumers keep reading and committing, but stay behind the end. */
+    final Outage lag = new Outage();
+
     /** Its consumer joins its group in the destination, but fails at the first record. */
     final Outage crashLoop = new Outage();
 
@@ -54,6 +60,7 @@ final class Client {
     boolean isCache;
 
     boolean isTransactional;
+    boolean hasWebhook;
     int nextRecordBytes;
 
     /** Whether its owner has copied {@code auto.offset.reset=earliest} into its settings for the destination. */
@@ -99,7 +106,10 @@ final class Client {
         return new Application(
                 name,
                 Owner.UNKNOWN,
-                Optional.empty(),
+                hasWebhook
+                        ? Optional.of(new MigrationTarget.Webhook(
+                                new SecretReference(SimulatedWebhook.URL), Optional.empty()))
+                        : Optional.empty(),
                 List.of("*"),
                 new ClientPatterns(
                         hasGroup() ? List.of(name) : List.of(),

@@ -20,6 +20,8 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
     private static final Choice CLIENT = Choice.of("client", "archive", "mail", "shop", "gateway", "billing", "search");
     private static final Choice IDLE_CLIENT = Choice.of("client", "archive", "mail", "archive", "mail", "gateway");
     private static final Choice IDLE_TIME = Choice.of(DURATION.name(), "1m", "40m", "4h", "4h", "30h");
+    private static final Choice READER = Choice.of("client", "archive", "mail", "archive", "mail", "billing");
+    private static final Choice LAG_TIME = Choice.of(DURATION.name(), "1m", "40m", "4h", "4h", "4h");
     private static final Choice CAUSE = Choice.of("by", "firewall", "crash");
     private static final Choice ROW = Choice.of("row", 0, 1, 2, 3);
     private static final Choice RECORDS = Choice.of("records", 1_200, 200);
@@ -58,6 +60,10 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
                     Fault.of("remove-application", this::removeApplication, ROW)));
         }
         return faults;
+    }
+
+    List<Fault> listIndependent() {
+        return List.of(Fault.of("lag", chosen -> interrupt(chosen, client -> client.lag), READER, LAG_TIME));
     }
 
     List<Fault> listScripted() {

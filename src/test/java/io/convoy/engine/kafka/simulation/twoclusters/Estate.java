@@ -104,6 +104,7 @@ final class Estate {
         Client gateway = addClient("gateway", List.of(), List.of(AUDIT));
         Client mail = addClient("mail", List.of(ORDERS), List.of());
         Client archive = addClient("archive", List.of(AUDIT, PROFILES), List.of());
+        List.of(gateway, archive).forEach(client -> client.hasWebhook = options.hasWebhook());
         if (options.hasProcessor()) {
             source.createTopic(INVOICES, 1, options.brokers(), Map.of());
             addClient("billing", List.of(ORDERS), List.of(INVOICES));

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.simulation.twoclusters;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Iterables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +45,20 @@ final class GroupConsumer {
         return position;
     }
 
-    /** Reads to the end, and commits. */
-    List<RecordLog.Entry> poll(RecordLog log) {
+    /** Reads up to the first record that is newer than the given time, and commits. */
+    List<RecordLog.Entry> poll(RecordLog log, long latestMillis) {
         long from = requireNonNull(positions.get(log.id));
         long to = Math.max(from, log.findLimit(library.isolation()));
         List<RecordLog.Entry> entries = log.read(from, to, library.isolation());
+        int count = Iterables.indexOf(entries, entry -> entry.payload().timestamp() > latestMillis);
+        if (count >= 0) {
+            to = entries.get(count).offset();
+            entries = entries.subList(0, count);
+        }
         positions.put(log.id, to);
-        checkpoints.ifPresent(stored -> stored.offsets.put(log.id, to));
+        if (checkpoints.isPresent()) {
+            checkpoints.get().offsets.put(log.id, to);
+        }
         if (library.commitsPositions()) {
             group.commit(log.id, to);
         } else if (!entries.isEmpty()) {

@@ -30,6 +30,9 @@ record MoveOptions(String strategy, Chosen chosen, Setup setup) {
     private static final Choice OFFSETS_RETENTION = Choice.of("offsets-retention", "7d", "1d", "2h");
     private static final Choice MIRROR_LAG = Choice.of("mirror-lag", "2s", "2s", "20s", "2m");
 
+    /** A Connect cluster and a registry that Convoy cannot see, so that their owners confirm each step. */
+    private static final Choice SERVICES = Choice.ofRare("services", "no", "yes", 6);
+
     static final List<Choice> CHOICES = List.of(
             TARGET,
             APPLICATIONS,
@@ -41,7 +44,8 @@ record MoveOptions(String strategy, Chosen chosen, Setup setup) {
             KEEP_OLD_DATA,
             TOMBSTONE_RETENTION,
             OFFSETS_RETENTION,
-            MIRROR_LAG);
+            MIRROR_LAG,
+            SERVICES);
 
     /** Its addresses are never dialled. */
     private static final String ENTRY = """
@@ -68,6 +72,10 @@ record MoveOptions(String strategy, Chosen chosen, Setup setup) {
 
     boolean hasApplications() {
         return !chosen.is(APPLICATIONS, "none");
+    }
+
+    boolean hasWebhook() {
+        return GateOptions.hasWebhook(chosen);
     }
 
     boolean declaresAll() {
@@ -163,6 +171,8 @@ record MoveOptions(String strategy, Chosen chosen, Setup setup) {
         }
         if (hasConnect()) {
             target.add("services: [{name: billing, kind: connect}]");
+        } else if (chosen.is(SERVICES, "yes")) {
+            target.add("services: [{name: sync, kind: connect}, {name: registry, kind: schema-registry}]");
         }
         target.addAll(GateOptions.listTargetKeys(chosen, ORDER_MATTERS, KEEP_OLD_DATA));
         return InventorySnippets.readCluster(

@@ -13,7 +13,6 @@ import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GateWaits;
-import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
@@ -49,11 +48,11 @@ final class Owners {
         this.random = random;
     }
 
-    /** Does what a gate asks of all clients. */
-    void followGate(Position position, GeneralStep.Gate gate) {
+    /** Does what a gate or a webhook call asks of all clients. */
+    void followGate(Position position, String request) {
         RecordCluster source = estate.source;
         RecordCluster destination = estate.destination;
-        Predicate<String> topics = topic -> !gate.question().contains("compacted") || topic.equals(Estate.PROFILES);
+        Predicate<String> topics = topic -> !request.contains("compacted") || topic.equals(Estate.PROFILES);
         String name = (position.direction() == RunState.Direction.BACK ? "undo-" : "")
                 + position.plan().steps().get(position.step()).id().word();
         Optional<GateBriefing> briefing = GateBriefing.find(
@@ -83,7 +82,7 @@ final class Owners {
                 .filter(TwoClusterStep.MoveApplications.class::isInstance)
                 .isPresent()) {
             listQuestions()
-                    .filter(row -> !dueAnswers.containsValue(row.application()))
+                    .filter(row -> !dueAnswers.containsValue(row.application()) && !isLeftToWebhook(row))
                     .forEach(this::scheduleAnswer);
         } else if (convoy.state().reason().contains("Remove the addresses of " + estate.source)) {
             estate.clients.stream()
@@ -138,7 +137,22 @@ final class Owners {
                         .isPresent();
     }
 
-    private void answer(String application, ApplicationQuestion question) {
+    private boolean isLeftToWebhook(ApplicationRow row) {
+        return row.question().orElseThrow().callsWebhook()
+                && estate.declared.stream()
+                        .anyMatch(client -> client.hasWebhook && client.name.equals(row.application()));
+    }
+
+    /** Does the work of an application's webhook. Convoy stores a question before it calls. */
+    void followOpenQuestion(String application) {
+        follow(
+                application,
+                ApplicationStatus.find(convoy.get(NoteStore.class).open(convoy.id()), application)
+                        .flatMap(ApplicationStatus::question)
+                        .orElseThrow());
+    }
+
+    private void follow(String application, ApplicationQuestion question) {
         convoy.get(Trace.class).record("the owner follows: " + question.text());
         RecordCluster to = question.key().contains("-back-") ? estate.source : estate.destination;
         for (Client client : estate.clients) {
@@ -154,6 +168,10 @@ final class Owners {
                 workload.read(client);
             }
         }
+    }
+
+    private void answer(String application, ApplicationQuestion question) {
+        follow(application, question);
         // With the waiver, an owner answers a start only if the board keeps asking.
         boolean leavesItToConvoy = question.action() == ClientGate.Action.START
                 && GateWaits.of(convoy.entry()).waivesPointOfNoReturn()

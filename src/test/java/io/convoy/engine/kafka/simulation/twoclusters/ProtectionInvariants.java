@@ -64,9 +64,7 @@ final class ProtectionInvariants {
                 estate.source.isRetired()
                         == (hasSucceeded && !estate.options.setup().keepsSource()),
                 "the source is not as the run reports");
-        require(
-                !estate.options.isIntoExisting() || destination.topics.containsKey(Estate.OTHER_TENANT),
-                "another tenant's topic is gone");
+        requireOtherTenant();
         if (hasSucceeded) {
             gained = gained.or(() -> findAccessBeyond(granted));
             require(
@@ -76,6 +74,12 @@ final class ProtectionInvariants {
         } else {
             require(estate.options.isIntoExisting() || !destination.isAvailable(), "the new cluster still runs");
         }
+    }
+
+    void requireOtherTenant() {
+        require(
+                !estate.options.isIntoExisting() || estate.destination.topics.containsKey(Estate.OTHER_TENANT),
+                "another tenant's topic is gone");
     }
 
     private void checkCopy(RecordTopic original) {

@@ -5,6 +5,7 @@ import com.google.common.collect.SetMultimap;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.applications.ApplicationRow;
 import io.convoy.migration.execution.applications.ApplicationStatus;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import io.convoy.simulation.search.Violation;
 import java.util.HashMap;
@@ -84,7 +85,8 @@ final class RecordInvariants {
             if (!entry.isAborted()) {
                 report(Invariant.INTEGRITY, "aborted", client + " gets an aborted record as a committed one");
             }
-        } else if (!client.received.get(write.id) && !isAbortedInCompactedTopic(entry, write)) {
+        } else if (!client.received.get(write.id)
+                && !Exemption.ABORTED_COPY.applyIf(isAbortedInCompactedTopic(entry, write))) {
             client.received.set(write.id);
             client.receivedPartitions.add(write.partition);
             checkOrder(client, write, entry);
@@ -104,7 +106,7 @@ final class RecordInvariants {
                 && previous.id > write.id
                 && isRequired(write)
                 && isOrdered(write.partition.topic())
-                && !wasSkippedByMirror(write, previous)) {
+                && !Exemption.RECREATED_TOPIC_ORDER.applyIf(wasSkippedByMirror(write, previous))) {
             report(
                     Invariant.INTEGRITY,
                     "reordered",
@@ -194,7 +196,7 @@ final class RecordInvariants {
             Set<Write> kept = new HashSet<>(listWrites(estate.getOther(cluster), log.id));
             log.listWrites().stream()
                     .filter(write -> estate.options.isMirrored()
-                            ? isRequired(write) && !kept.contains(write)
+                            ? !kept.contains(write) && isRequired(write)
                             : estate.clients.stream().anyMatch(client -> isOwed(write, client)))
                     .findFirst()
                     .ifPresent(write -> report(
@@ -247,6 +249,20 @@ final class RecordInvariants {
         }
     }
 
+    /** Checks that the move can be finished by hand: one of the clusters has every record that a client still lacks. */
+    void checkAbandoned() {
+        Set<Write> kept = new HashSet<>();
+        for (RecordCluster cluster : List.of(estate.source, estate.destination)) {
+            cluster.listLogs().forEach(log -> kept.addAll(listWrites(cluster, log.id)));
+        }
+        estate.writes.stream()
+                .filter(write ->
+                        !kept.contains(write) && estate.clients.stream().anyMatch(client -> isOwed(write, client)))
+                .findFirst()
+                .ifPresent(write ->
+                        report(Invariant.DURABILITY, "destroyed", "the abandoned run leaves no copy of " + write));
+    }
+
     private static List<Write> listWrites(RecordCluster cluster, TopicPartition partition) {
         return cluster.findLog(partition)
                 .filter(log -> !cluster.isRetired())
@@ -258,7 +274,7 @@ final class RecordInvariants {
         return !client.received.get(write.id)
                 && client.reads.contains(write.partition.topic())
                 && isRequired(write)
-                && !excusedSkips.containsEntry(client, write);
+                && !Exemption.OFFSETS_EXPIRED_AFTER_RUN.applyIf(excusedSkips.containsEntry(client, write));
     }
 
     private boolean isRequired(Write write) {
@@ -266,12 +282,12 @@ final class RecordInvariants {
     }
 
     private boolean isAccepted(Write write) {
-        return estate.acceptedLosses.contains("topic:" + write.partition.topic());
+        return Exemption.ACCEPTED_LOSS.applyIf(estate.acceptedLosses.contains("topic:" + write.partition.topic()));
     }
 
     private boolean isOrdered(String topic) {
         return (topic.equals(Estate.PROFILES) || estate.options.ordersAllTopics())
-                && !estate.acceptedLosses.contains("order:" + topic);
+                && !Exemption.ACCEPTED_ORDER.applyIf(estate.acceptedLosses.contains("order:" + topic));
     }
 
     private void report(Invariant invariant, String symptom, String detail) {

@@ -29,6 +29,7 @@ import io.convoy.simulation.Beans;
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.LongMove;
 import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.SimulatedWebhook;
 import io.convoy.simulation.StandIns;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Fault;
@@ -144,6 +145,11 @@ final class TwoKafkaWorld implements World {
     }
 
     @Override
+    public List<Fault> listIndependentFaults() {
+        return new ClientFaults(estate, workload, requireNonNull(owners)).listIndependent();
+    }
+
+    @Override
     public List<Fault> listScriptedFaults() {
         return Stream.of(
                         new ClientFaults(estate, workload, requireNonNull(owners)).listScripted(),
@@ -155,6 +161,7 @@ final class TwoKafkaWorld implements World {
     @Override
     public void begin(SimulatedConvoy convoy) {
         workload.begin();
+        beans.get(SimulatedWebhook.class).serveApplications(requireNonNull(owners)::followOpenQuestion);
         Stream.of(estate.source, estate.destination).forEach(side -> side.beforeCall = workload::interleave);
         staying.begin(link);
         destinationOwner.begin(link);
@@ -192,8 +199,11 @@ final class TwoKafkaWorld implements World {
 
     @Override
     public void act(Position position) {
-        if (position.findCurrentStep().orElse(null) instanceof GeneralStep.Gate gate) {
-            requireNonNull(owners).followGate(position, gate);
+        Step step = position.findCurrentStep().orElse(null);
+        if (step instanceof GeneralStep.Gate gate) {
+            requireNonNull(owners).followGate(position, gate.question());
+        } else if (step instanceof GeneralStep.Webhook call) {
+            requireNonNull(owners).followGate(position, call.purpose());
         }
     }
 
@@ -288,7 +298,12 @@ final class TwoKafkaWorld implements World {
         if (end instanceof RunState.RolledBack && !hasUndoneStep) {
             protection.requireUntouchedDestination();
         }
-        if (!(end instanceof RunState.Abandoned)) {
+        if (end instanceof RunState.Abandoned) {
+            Stream.of(estate.source, estate.destination).forEach(RecordCluster::endTransactions);
+            records.checkAbandoned();
+            records.throwIfBroken();
+            protection.requireOtherTenant();
+        } else {
             RecordCluster home = end instanceof RunState.Succeeded ? estate.destination : estate.source;
             home.endTransactions();
             estate.clients.forEach(workload::read);

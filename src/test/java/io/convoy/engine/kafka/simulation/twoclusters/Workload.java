@@ -21,6 +21,9 @@ final class Workload {
     /** Plans say that Convoy cannot see a producer that stays silent for longer than {@code clientsQuiet}. */
     private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(9);
 
+    /** A lagging group is further behind than the default quiet time. */
+    private static final Duration LAG = Duration.ofMinutes(25);
+
     private static final Duration TRANSACTION_TIME = Duration.ofSeconds(2);
     private static final int INITIAL_RECORDS = 20;
     private static final int FIRST_RECORD_BYTES = 1_500_000;
@@ -176,7 +179,12 @@ final class Workload {
         }
         if (cluster.equals(estate.source) || client.crashLoop.isOver()) {
             client.workedIn.add(cluster);
-            consumer.poll(log).forEach(entry -> invariants.receive(client, entry));
+            consumer.poll(
+                            log,
+                            client.lag.isOver()
+                                    ? Long.MAX_VALUE
+                                    : VirtualTime.now().minus(LAG).toEpochMilli())
+                    .forEach(entry -> invariants.receive(client, entry));
         }
     }
 
