@@ -4,6 +4,7 @@ import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
+import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.provision.ProvisionState.ActionRequired;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +49,14 @@ final class NodeTally {
 
     private final Map<PlannedNode, ProvisionState> states = new LinkedHashMap<>();
 
+    private final StepContext context;
+    private final Function<PlannedNode, ProvisionState> stateReader;
+
+    NodeTally(StepContext context, Function<PlannedNode, ProvisionState> stateReader) {
+        this.context = context;
+        this.stateReader = stateReader;
+    }
+
     void add(PlannedNode node, ProvisionState state) {
         states.put(node, state);
     }
@@ -58,7 +68,7 @@ final class NodeTally {
     Outcome toOutcome(Goal goal, Duration pollInterval) {
         String failures = describeFailures();
         if (!failures.isEmpty()) {
-            return Outcome.retry(failures);
+            return mayBeReboot() ? RebootWait.waitOrRetry(failures, context) : Outcome.retry(failures);
         }
         long reachedCount =
                 states.values().stream().filter(goal.state::isInstance).count();
@@ -82,6 +92,15 @@ final class NodeTally {
                 ? OperatorRequest.ofConfirmation(goal.title, goal.question, instructions)
                 : OperatorRequest.ofAction(goal.title, instructions);
         return new Outcome.NeedsOperator(RunCode.NODE_WORK_AWAITED, progress, request, pollInterval);
+    }
+
+    /** A provisioner that fails for every node is broken itself, and one that can still read a node's state has reached it. */
+    private boolean mayBeReboot() {
+        List<PlannedNode> failed = states.keySet().stream()
+                .filter(node -> states.get(node) instanceof ProvisionState.Failed)
+                .toList();
+        return failed.size() < states.size()
+                && failed.stream().map(stateReader).allMatch(ProvisionState.Failed.class::isInstance);
     }
 
     private String describeFailures() {

@@ -57,7 +57,8 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
     }
 
     private Outcome retireNodes(RetireNodes step, StepContext context, Provisioner provisioner, DeletionProof proof) {
-        NodeTally tally = new NodeTally();
+        NodeTally tally =
+                new NodeTally(context, node -> provisioner.readState(NodeOrder.of(context.cluster(), step, node)));
         boolean keepsData = step.keepData().isPresent();
         boolean reliesOnConfirmation = false;
         List<String> remarks = new ArrayList<>();

@@ -13,6 +13,7 @@ import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
 import io.convoy.migration.provision.ProvisionerSelector;
+import io.convoy.migration.provision.RebootWait;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -44,12 +45,8 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
             throw new UnreachableKafkaException("The quorum reports no voters, not even its leader");
         }
         return currentQuorum.flatMap(quorum -> quorum.findNextVoterToRemove(retiringIds::contains)
-                .map(voter -> stopAndRemoveVoter(
-                        voter,
-                        quorum,
-                        liveCluster,
-                        findNodeOrder(voter, step, context),
-                        provisioners.provisionerFor(context.cluster()))));
+                .map(voter ->
+                        stopAndRemoveVoter(voter, quorum, liveCluster, findNodeOrder(voter, step, context), context)));
     }
 
     private static Optional<NodeOrder> findNodeOrder(QuorumReplica voter, RetireNodes step, StepContext context) {
@@ -66,12 +63,12 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
      *
      * @param order identifies the controller's machine to the provisioner; if empty, the stop is skipped too
      */
-    private static Outcome stopAndRemoveVoter(
+    private Outcome stopAndRemoveVoter(
             QuorumReplica voter,
             Quorum quorum,
             LiveCluster liveCluster,
             Optional<NodeOrder> order,
-            Provisioner provisioner) {
+            StepContext context) {
         if (!quorum.canRemoveVoter(voter.id())) {
             return Outcome.waiting(
                     "Controller " + voter.id() + " has a vote, and without it too few of the voters "
@@ -79,13 +76,22 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
                             + " lag or are down. It is not deleted",
                     BLOCKED_POLL_DELAY);
         }
-        Optional<Outcome> pendingOutcome = order.filter(node -> quorum.canStopVoter(voter.id()))
-                .flatMap(node -> awaitStop(voter.id(), provisioner.stop(node)));
+        Optional<Outcome> pendingOutcome =
+                order.filter(node -> quorum.canStopVoter(voter.id())).flatMap(node -> stop(voter.id(), node, context));
         if (pendingOutcome.isPresent()) {
             return pendingOutcome.get();
         }
         liveCluster.removeVoter(voter);
         return Outcome.waiting("Controller " + voter.id() + " loses its vote", POLL_DELAY);
+    }
+
+    private Optional<Outcome> stop(int id, NodeOrder node, StepContext context) {
+        Provisioner provisioner = provisioners.provisionerFor(context.cluster());
+        return awaitStop(id, provisioner.stop(node))
+                .map(outcome -> outcome instanceof Outcome.Failed failed
+                                && provisioner.readState(node) instanceof ProvisionState.Failed
+                        ? RebootWait.waitOrRetry(failed.reason(), context)
+                        : outcome);
     }
 
     /**

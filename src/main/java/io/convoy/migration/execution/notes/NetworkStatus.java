@@ -12,7 +12,7 @@ public record NetworkStatus(List<Sighting> sightings) {
     private static final NoteKey<NetworkStatus> KEY = new NoteKey<>("network/status", NetworkStatus.class);
     private static final NoteKey<Check> CHECK = new NoteKey<>("network/check", Check.class);
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
-    private static final Duration LONGEST_REBOOT = Duration.ofMinutes(15);
+    public static final Duration LONGEST_REBOOT = Duration.ofMinutes(15);
 
     /**
      * Replaces the note of 0.3.0, whose instances cannot read the newer kinds of fault.
