@@ -71,13 +71,13 @@
     <tests.quarkus.phase>none</tests.quarkus.phase>
     <!-- Tests end before the optimising compiler has paid for itself. Those that are named, as benchmarks are, keep it. -->
     <tests.jvm>-XX:-PrintWarnings -Xverify:none -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=384m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.jvm>
+    <it.jvm>@{argLine} ${tests.jvm}</it.jvm>
+    <it.quiet>true</it.quiet>
     <sbom.phase>none</sbom.phase>
     <!-- .ci/lint and each lane of .ci/full have their own directories. -->
     <build.root>${project.basedir}/target</build.root>
     <it.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</it.jar>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
-    <!-- K8ssandra's real CRDs. Where the directory is missing, the tests use the lab's minimal ones. -->
-    <convoy.lab.crds>${project.basedir}/../shared/crds</convoy.lab.crds>
     <argLine/>
   </properties>
 
@@ -732,6 +732,8 @@
           <environmentVariables>
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
           </environmentVariables>
+          <argLine>${it.jvm}</argLine>
+          <redirectTestOutputToFile>${it.quiet}</redirectTestOutputToFile>
           <reportsDirectory>${it.reports}</reportsDirectory>
           <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
           <trimStackTrace>true</trimStackTrace>
@@ -790,6 +792,14 @@
         <dependency>
           <groupId>org.apache.maven.resolver</groupId>
           <artifactId>maven-resolver-util</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm-tree</artifactId>
         </dependency>
         <dependency>
           <!-- Universal binaries: the artifact for arm64 has the same 71 MB. -->
@@ -899,32 +909,17 @@
       </build>
     </profile>
     <profile>
-      <id>all-integration-tests</id>
-      <activation>
-        <property>
-          <name>!it.test</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <argLine>@{argLine} ${tests.jvm}</argLine>
-              <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
+      <!-- An integration test that is named runs alone, prints to the console, and keeps the optimising compiler. -->
       <id>named-integration-test</id>
       <activation>
         <property>
           <name>it.test</name>
         </property>
       </activation>
+      <properties>
+        <it.jvm>${argLine}</it.jvm>
+        <it.quiet>false</it.quiet>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -932,43 +927,6 @@
             <configuration>
               <skipTests>true</skipTests>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Cassandra 5.0 runs on no later Java than 17. The build says so at once, instead of when the demo starts. -->
-      <id>newer-jdk</id>
-      <activation>
-        <jdk>[18,)</jdk>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>java-for-servers</id>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipTests}</skip>
-                  <rules>
-                    <requireEnvironmentVariable>
-                      <variableName>CONVOY_LAB_JAVA_HOME</variableName>
-                      <message>The tests start Apache Cassandra, which needs Java 17, but Maven runs on Java ${java.specification.version}. Set CONVOY_LAB_JAVA_HOME to the home of a JDK 17, or build without tests: mvn -DskipTests package</message>
-                    </requireEnvironmentVariable>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
@@ -1020,9 +978,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <systemPropertyVariables>
-                <convoy.lab.crds>${convoy.lab.crds}</convoy.lab.crds>
-              </systemPropertyVariables>
               <includes combine.self="override">
                 <include>**/*IT.java</include>
               </includes>
@@ -1063,7 +1018,6 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <convoy.lab.crds>${convoy.lab.crds}</convoy.lab.crds>
                 <convoy.kills>all</convoy.kills>
                 <convoy.scale>true</convoy.scale>
                 <!-- Seconds for which datacenters are compared while a client writes. -->

@@ -2,7 +2,10 @@ package io.convoy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.Prerequisites;
+import io.convoy.cli.demo.DemoPlatform;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,14 +14,27 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("demo")
 class DemoMigrationIT {
 
-    @Test
-    void aRealCassandraAndARealKafkaClusterMoveUnderTheirClientsAndNothingIsLost(@TempDir Path directory)
-            throws Exception {
-        UnpackedArchive archive = UnpackedArchive.unpackInto(directory);
+    private static String output;
 
-        assertThat(DemoProcess.run(archive))
-                .contains("console: http://127.0.0.1:", "orders: SUCCEEDED", "payments: SUCCEEDED")
-                .containsOnlyOnce("gate: Move all clients")
+    @BeforeAll
+    static void runDemo(@TempDir Path directory) throws Exception {
+        output = DemoProcess.run(UnpackedArchive.unpackInto(directory));
+    }
+
+    @Test
+    void aRealKafkaClusterMovesUnderItsClientsAndNothingIsLost() {
+        assertThat(output)
+                .contains("console: http://127.0.0.1:", "payments: SUCCEEDED")
                 .doesNotContain("  ! ");
+    }
+
+    @Test
+    void aRealCassandraClusterMovesUnderItsClientsAndNothingIsLost() {
+        DemoPlatform.detect().describeUnmetNeeds("orders").ifPresent(needs -> {
+            assertThat(output).containsOnlyOnce(needs);
+            Prerequisites.skipForLackOf(needs);
+        });
+
+        assertThat(output).contains("orders: SUCCEEDED").containsOnlyOnce("gate: Move all clients");
     }
 }

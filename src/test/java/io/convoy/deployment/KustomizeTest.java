@@ -1,8 +1,8 @@
 package io.convoy.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.convoy.InstalledPrograms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -68,10 +67,7 @@ class KustomizeTest {
 
     @Test
     void theOverlaysInstallTheSameObjectsAsTheChart() throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(":", -1))
-                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "kubectl"))),
-                "There is no kubectl here, which builds the overlays of k8s/kustomize");
+        InstalledPrograms.require("kubectl");
 
         assertThat(built("single")).containsExactlyInAnyOrderElementsOf(HelmChart.renderManifests(SINGLE));
         assertThat(built("ha")).containsExactlyInAnyOrderElementsOf(HelmChart.renderManifests(WATCHED));

@@ -5,19 +5,23 @@ import io.convoy.cli.demo.ClicksDemoCluster;
 import io.convoy.cli.demo.Demo;
 import io.convoy.cli.demo.DemoDirectory;
 import io.convoy.cli.demo.DemoOptions;
+import io.convoy.cli.demo.DemoPlatform;
 import io.convoy.cli.demo.K8ssandraDemoCluster;
 import io.convoy.cli.demo.Narrator;
 import io.convoy.cli.demo.OrdersDemoCluster;
 import io.convoy.cli.demo.PaymentsDemoCluster;
+import io.convoy.cli.demo.PortMappedDemo;
 import io.convoy.cli.server.ConvoyHome;
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.ClusterName;
 import io.convoy.lab.files.Installation;
-import io.convoy.lab.files.LoopbackAddresses;
+import io.convoy.lab.software.PortMapping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,14 +112,38 @@ public final class DemoCommand implements OptionalCommand {
         if (!Files.isReadable(file)) {
             throw new IllegalStateException("There is no readable file " + file + ": name one with --inventory");
         }
-        LoopbackAddresses.requireWholeRange();
         DemoDirectory directory =
                 DemoDirectory.of(ConvoyHome.of(System.getenv()).ensureExists());
-        Set<String> clusterNames = selectClusters();
+        DemoPlatform platform = DemoPlatform.detect();
+        if (!platform.hasLoopbackRange() && !PortMapping.isActive()) {
+            return PortMappedDemo.run(
+                    directory, spec.root().commandLine().getParseResult().originalArgs());
+        }
+        Set<String> clusterNames = selectRunnableClusters(platform);
         DemoOptions options = new DemoOptions(rollback, together, keep, ByteSize.parse(data), file, clusterNames);
         try (Narrator narrator = new Narrator(spec.commandLine().getOut(), verbose)) {
             return new Demo(options, directory, narrator).run();
         }
+    }
+
+    /** Leaves out a default cluster that cannot run on this machine, but fails for one that the user has chosen. */
+    private Set<String> selectRunnableClusters(DemoPlatform platform) {
+        boolean isChosen =
+                k8ssandra || bank || spec.commandLine().getParseResult().hasMatchedOption("--clusters");
+        Set<String> runnable = new HashSet<>();
+        for (String cluster : selectClusters()) {
+            Optional<String> needs = platform.describeUnmetNeeds(cluster);
+            if (needs.isEmpty()) {
+                runnable.add(cluster);
+            } else if (isChosen) {
+                throw new IllegalStateException("The cluster " + cluster + " needs " + needs.get());
+            } else {
+                spec.commandLine()
+                        .getOut()
+                        .println("Left out: the Cassandra cluster " + cluster + ", which needs " + needs.get() + ".");
+            }
+        }
+        return runnable;
     }
 
     private Path defaultInventory() {

@@ -1,6 +1,7 @@
 package io.convoy.cli.demo;
 
 import io.convoy.common.process.ShortLivedJvm;
+import io.convoy.lab.software.PortMapping;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class ConvoyJvm {
         if (Files.exists(archive)) {
             command.add("-XX:SharedArchiveFile=" + archive);
         }
+        command.addAll(PortMapping.inheritJvmOptions());
         command.addAll(List.of(jvmOptions));
         command.addAll(List.of("-jar", jar.toString()));
         return new ProcessBuilder(command);

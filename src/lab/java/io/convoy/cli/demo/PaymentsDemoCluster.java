@@ -3,12 +3,16 @@ package io.convoy.cli.demo;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.ClusterName;
+import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.Lab;
+import io.convoy.lab.servers.KafkaServerKind;
+import io.convoy.lab.software.LoopbackDaemon;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The Kafka cluster {@code payments} of {@code inventory/demo.yaml}. Its two brokers run as local processes and also
@@ -42,6 +46,15 @@ public final class PaymentsDemoCluster implements DemoCluster {
 
     PaymentsDemoCluster(Lab lab) {
         this.lab = lab;
+    }
+
+    /** Returns every endpoint on which an old or a new broker may listen. */
+    static List<Endpoint> listEndpoints() {
+        List<Integer> ports =
+                List.of(KafkaServerKind.BROKER_PORT, KafkaServerKind.CONTROLLER_PORT, LoopbackDaemon.JMX_PORT);
+        return Stream.concat(SOURCE_LAYOUT.addresses().stream(), TARGET_LAYOUT.addresses().stream())
+                .flatMap(address -> ports.stream().map(port -> new Endpoint(address, port)))
+                .toList();
     }
 
     @Override

@@ -26,6 +26,8 @@ public final class LoopbackAddresses {
     private static final int FIRST_CLUSTER_OCTET = 20;
     private static final int MAX_CLUSTERS = 200;
     private static final int MAX_OCTET = 254;
+    private static final int FIRST_MAPPED_PORT = 23_000;
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
     private static final Pattern LOOPBACK = Pattern.compile("127(\\.\\d{1,3}){3}");
 
@@ -99,12 +101,18 @@ public final class LoopbackAddresses {
         return Integer.parseInt(address.split("\\.", -1)[index]);
     }
 
-    /** Fails on systems whose loopback interface has only 127.0.0.1, such as macOS. */
-    public static void requireWholeRange() {
-        if (!isFree("127.254.254.254", 0)) {
-            throw new LabException("The demo gives each server its own address in 127.0.0.0/8, but this system cannot"
-                    + " listen on them. Run the demo on Linux, for example in a virtual machine");
-        }
+    /** Returns false on systems whose loopback interface has only 127.0.0.1, such as macOS. */
+    public static boolean hasWholeRange() {
+        return isFree("127.254.254.254", 0);
+    }
+
+    /** Returns free ports of 127.0.0.1. They are below the ephemeral range, so no outgoing connection takes them. */
+    public static List<Integer> findFreePorts(int count) {
+        return IntStream.range(FIRST_MAPPED_PORT, FIRST_EPHEMERAL_PORT)
+                .filter(port -> isFree("127.0.0.1", port))
+                .limit(count)
+                .boxed()
+                .toList();
     }
 
     /** Throws an exception that names the address and port if another process uses one of the ports. */

@@ -4,6 +4,7 @@ import io.convoy.common.process.ShortLivedJvm;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.software.LabHome;
+import io.convoy.lab.software.PortMapping;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJarResolver;
 import io.convoy.lab.software.ServerJars;
@@ -11,6 +12,7 @@ import io.convoy.lab.software.ServerJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -92,8 +94,10 @@ public final class KafkaTools {
     }
 
     private String runTool(String tool, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(ServerJava.find().toString(), "-Xmx128m", "-XX:-UsePerfData"));
+        Path java = ServerJava.find(ServerJava.chooseDefaultOrLater());
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-Xmx128m", "-XX:-UsePerfData"));
         command.addAll(ShortLivedJvm.OPTIONS);
+        command.addAll(PortMapping.inheritJvmOptions());
         command.addAll(List.of("-cp", jars.classPath(), tool, "--bootstrap-server", bootstrapServers));
         command.addAll(Arrays.asList(arguments));
         try {

@@ -15,7 +15,7 @@ import java.util.Objects;
 
 /**
  * Loads the definitions (CRDs) of K8ssandra's resources. They come from the directory that the system property {@code
- * convoy.lab.crds} names, if it exists, and otherwise from the lab's minimal ones.
+ * convoy.lab.crds} names, and without that property from the lab's minimal ones.
  */
 public final class K8ssandraCrds {
 
@@ -25,9 +25,7 @@ public final class K8ssandraCrds {
 
     public static List<ObjectNode> loadDefinitions() {
         String directory = System.getProperty("convoy.lab.crds", "");
-        return !directory.isEmpty() && Files.isDirectory(Path.of(directory))
-                ? readDirectory(Path.of(directory))
-                : readMinimal();
+        return directory.isEmpty() ? readMinimal() : readDirectory(Path.of(directory));
     }
 
     public static List<ObjectNode> readMinimal() {

@@ -3,6 +3,7 @@ package io.convoy.lab.nodes;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.LauncherJar;
+import io.convoy.lab.software.PortMapping;
 import io.convoy.lab.software.ServerJarResolver;
 import io.convoy.lab.software.ServerJars;
 import io.convoy.lab.software.ServerJava;
@@ -22,8 +23,8 @@ record ServerRelease(ServerKind kind, String version) {
                 .resolveJars(kind.artifactOf(version))
                 .prepend(LauncherJar.findOrCreate(home, kind.launcherClass(), javaVersion));
         ServerSoftware withoutArchive = new ServerSoftware(jars, ServerJava.find(javaVersion), Optional.empty());
-        if (javaVersion < ServerJava.DEFAULT_VERSION) {
-            // Java 8 and 11 cannot write an archive at exit.
+        if (javaVersion < ServerJava.DEFAULT_VERSION || PortMapping.isActive()) {
+            // Java 8 and 11 cannot write an archive at exit, and neither can a JVM with an agent.
             return withoutArchive;
         }
         return new ServerSoftware(

@@ -7,6 +7,7 @@ import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LowMemoryJvm;
+import io.convoy.lab.software.PortMapping;
 import io.convoy.lab.software.ReleaseNumber;
 import io.convoy.lab.software.ServerSoftware;
 import java.io.IOException;
@@ -93,6 +94,7 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
     private String formatJvmArguments(List<String> archiveOptions, Map<String, String> files) {
         List<String> arguments = new ArrayList<>(archiveOptions);
         arguments.addAll(LowMemoryJvm.jvmOptions(directory, HEAP_MEBIBYTES));
+        arguments.addAll(PortMapping.inheritJvmOptions());
         node.settings().forEach((key, value) -> {
             if (key.startsWith("-D")) {
                 arguments.add(key + "=" + value);

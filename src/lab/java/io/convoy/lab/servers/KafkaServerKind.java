@@ -5,6 +5,7 @@ import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.ReleaseNumber;
 import io.convoy.lab.software.ServerArtifact;
+import io.convoy.lab.software.ServerJava;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,13 @@ public record KafkaServerKind() implements ServerKind {
     @Override
     public ServerArtifact artifactOf(String version) {
         return ServerArtifact.forKafka(version);
+    }
+
+    @Override
+    public int javaVersionOf(String version) {
+        return ReleaseNumber.of(version).isBefore(4, 0)
+                ? ServerJava.DEFAULT_VERSION
+                : ServerJava.chooseDefaultOrLater();
     }
 
     @Override

@@ -50,6 +50,13 @@ public final class ServerJava {
                 .findFirst();
     }
 
+    /** Returns the version for a server that also runs on later ones: the default if it is installed, or else this JVM's. */
+    public static int chooseDefaultOrLater() {
+        return findInstalled(DEFAULT_VERSION).isPresent()
+                ? DEFAULT_VERSION
+                : Runtime.version().feature();
+    }
+
     private static String homeVariableOf(int version) {
         return version == DEFAULT_VERSION ? "CONVOY_LAB_JAVA_HOME" : "CONVOY_LAB_JAVA_" + version + "_HOME";
     }

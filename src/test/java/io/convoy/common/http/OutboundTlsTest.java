@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.convoy.Prerequisites;
 import io.convoy.inventory.tls.TestStores;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,6 +63,7 @@ class OutboundTlsTest {
 
     @Test
     void skippingTheHostnameVerificationStillChecksTheAuthority() throws Exception {
+        Prerequisites.requireLoopbackRange();
         OutboundRequest request = startServer(OTHER_HOST, false);
 
         assertTlsFails(() -> configure().tls(trustOnly("server")).build().send(request));

@@ -3,6 +3,7 @@ package io.convoy.engine.k8ssandra.aftercare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.convoy.Prerequisites;
 import io.convoy.engine.k8ssandra.client.InMemoryKubernetesClients;
 import io.convoy.engine.k8ssandra.client.ReferenceTopology;
 import io.convoy.engine.k8ssandra.model.Resource;
@@ -121,6 +122,7 @@ class AftercareTest {
 
     @Test
     void aPodWithoutMetricsIsNamed() throws IOException {
+        Prerequisites.requireLoopbackRange();
         HttpServer server = HttpServer.create(new InetSocketAddress(POD, 9000), 0);
         server.createContext("/metrics", call -> {
             try (call) {

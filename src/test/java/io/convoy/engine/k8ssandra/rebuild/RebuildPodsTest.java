@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.convoy.Prerequisites;
 import io.convoy.engine.k8ssandra.client.InMemoryKubernetesClients;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.inventory.tls.TestStores;
@@ -47,6 +48,7 @@ class RebuildPodsTest {
 
     @BeforeAll
     static void makeKeys(@TempDir Path folder) {
+        Prerequisites.requireLoopbackRange();
         stores = new TestStores(folder)
                 .createSelfSigned("pods", List.of("127.0.0.9"))
                 .createSelfSigned("operator", List.of("127.0.0.9"));

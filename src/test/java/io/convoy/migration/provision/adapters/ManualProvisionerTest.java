@@ -2,6 +2,7 @@ package io.convoy.migration.provision.adapters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.Prerequisites;
 import io.convoy.inventory.importer.binding.InventorySnippets;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ManualProvisionerTest {
@@ -46,6 +48,11 @@ class ManualProvisionerTest {
             new PlannedNode("b1", "a", Optional.of(ADDRESS), Optional.empty(), Optional.of(1));
 
     private final ManualProvisioner manual = new ManualProvisioner(Duration.ofSeconds(30));
+
+    @BeforeEach
+    void requireOwnAddress() {
+        Prerequisites.requireLoopbackRange();
+    }
 
     @Test
     void aNewBrokerIsExpectedOnThePortsOfItsListeners() throws IOException {
