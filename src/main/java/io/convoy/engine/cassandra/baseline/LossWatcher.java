@@ -16,7 +16,6 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
-import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,12 +29,12 @@ import org.jboss.logging.Logger;
 
 /** Continues the {@link LossLog} and {@link SeenTransactions} from a plan's first schema freeze to its last withdrawal. */
 @Singleton
-final class LossWatcher implements RunWatcher {
+public final class LossWatcher implements RunWatcher {
 
     private static final Logger LOG = Logger.getLogger(LossWatcher.class);
 
     /** The interval is shorter than the rolling restart of a large datacenter, which resets all counters. */
-    private static final Duration INTERVAL = Duration.ofMinutes(30);
+    private static final Duration COUNTER_INTERVAL = Duration.ofMinutes(30);
 
     private static final int MAX_WITNESSES = 3;
 
@@ -52,42 +51,35 @@ final class LossWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        if (position.step() == 0
-                && position.allSteps(VerifyDatacenter.class).findAny().isPresent()) {
-            // Nodes that start later than this have restarted during the run.
-            context.notes().put(OutageWatch.KEY, OutageWatch.load(context.notes(), context.now()));
-        }
-        if (position.startedSteps(CassandraStep.FreezeSchema.class).findAny().isPresent()
-                && position.remainingSteps(Step.class)
-                        .anyMatch(step ->
-                                step instanceof VerifyDatacenter || step instanceof CassandraStep.SetReplication)) {
-            readIfDue(position, context);
-            position.currentSteps(CassandraStep.RebuildDatacenter.class)
-                    .filter(copy -> position.direction() == Direction.FORWARD)
-                    .flatMap(CassandraStep.RebuildDatacenter::split)
-                    .forEach(copy -> LossLog.find(context.notes())
-                            .ifPresent(
-                                    log -> log.recordCopyStart(context.notes(), copy.datacenter(), copy.keyspaces())));
-        }
+
+        position.currentSteps(CassandraStep.RebuildDatacenter.class)
+                .filter(copy -> position.direction() == Direction.FORWARD)
+                .flatMap(CassandraStep.RebuildDatacenter::split)
+                .forEach(copy -> LossLog.find(context.notes())
+                        .ifPresent(log -> log.recordCopyStart(context.notes(), copy.datacenter(), copy.keyspaces())));
         return Optional.empty();
     }
 
-    private void readIfDue(Position position, StepContext context) {
+    /** Returns whether the counters must be read. Between those readings, the watcher reads only one gossip view. */
+    @Override
+    public boolean isUrgent(Position position, StepContext context) {
         // A reading at the start of these steps spares a pass for what the copy covers, or what happens to idle nodes.
         boolean needsOwnReading = position.findCurrentStep()
                 .filter(step ->
                         step instanceof CassandraStep.RebuildDatacenter || step instanceof CassandraStep.ProveNoClients)
                 .isPresent();
-        boolean isRecent = LossLog.find(context.notes()).isPresent()
-                && context.notes()
+        return LossLog.find(context.notes()).isEmpty()
+                || context.notes()
                         .find(NOTE)
-                        .filter(last -> context.now().isBefore(last.at().plus(INTERVAL))
+                        .filter(last -> context.now().isBefore(last.at().plus(COUNTER_INTERVAL))
                                 && (last.step() == position.step() || !needsOwnReading))
-                        .isPresent();
+                        .isEmpty();
+    }
+
+    @Override
+    public void read(Position position, StepContext context) {
+        boolean isRecent = !isUrgent(position, context);
         OutageWatch watch = OutageWatch.load(context.notes(), context.now());
-        if (isRecent && !watch.isDue(context.now())) {
-            return;
-        }
         context.notes().put(OutageWatch.KEY, watch.withAttempt(context.now()));
         if (!isRecent) {
             context.notes().put(NOTE, new LastReading(context.now(), position.step()));

@@ -22,9 +22,6 @@ record OutageWatch(Instant triedAt, Instant watchedAt, Map<String, Instant> down
 
     static final NoteKey<OutageWatch> KEY = new NoteKey<>("outages", OutageWatch.class);
 
-    /** It is below the minute between two observations of a resting run, so that none is left out. */
-    private static final Duration INTERVAL = Duration.ofSeconds(45);
-
     /** After this time without a view, nodes may have failed and returned unseen. */
     private static final Duration GAP = Duration.ofMinutes(5);
 
@@ -33,10 +30,6 @@ record OutageWatch(Instant triedAt, Instant watchedAt, Map<String, Instant> down
 
     static OutageWatch load(RunNotes notes, Instant now) {
         return notes.find(KEY).orElseGet(() -> new OutageWatch(Instant.EPOCH, now, Map.of()));
-    }
-
-    boolean isDue(Instant now) {
-        return !now.isBefore(triedAt.plus(INTERVAL));
     }
 
     boolean mayHaveNodeReturned(Set<String> down, Instant now) {

@@ -10,11 +10,9 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.CheckUnusedKeyspaces;
-import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.ReleaseSchema;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import jakarta.inject.Singleton;
@@ -33,7 +31,7 @@ import java.util.stream.Stream;
  * keyspaces may be in use there. The check is repeated immediately before the replication changes, and warns until the copy ends.
  */
 @Singleton
-final class CheckUnusedKeyspacesHandler
+public final class CheckUnusedKeyspacesHandler
         implements StatelessHandler<CheckUnusedKeyspaces>, StepPrecondition, RunWatcher {
 
     private static final NoteKey<Usage> USAGE_KEY = new NoteKey<>("clients/unused", Usage.class);
@@ -66,42 +64,36 @@ final class CheckUnusedKeyspacesHandler
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
+        SetReplication change = position.getCurrentStep(SetReplication.class);
         // Once the first keyspace has its empty replicas, waiting would only prolong the exposure.
-        return position.findCurrentStep().orElse(null) instanceof SetReplication change
-                ? findOpenCheck(position)
-                        .filter(step -> step.keyspaces().get(0).equals(change.keyspace()))
-                        .filter(step -> !sampler.findReplication(context.cluster(), change.keyspace())
-                                .equals(Optional.of(change.replication())))
-                        .flatMap(step -> findObstacle(step, context))
-                : Optional.empty();
+        return findOpenCheck(position)
+                .filter(step -> step.keyspaces().get(0).equals(change.keyspace()))
+                .filter(step -> !sampler.findReplication(context.cluster(), change.keyspace())
+                        .equals(Optional.of(change.replication())))
+                .flatMap(step -> findObstacle(step, context));
+    }
+
+    @Override
+    public void read(Position position, StepContext context) {
+        CheckUnusedKeyspaces step = findOpenCheck(position).orElseThrow();
+        update(step, sampler.sampleDatacenter(context.cluster(), step.datacenter(), context.now()), context);
     }
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        Optional<CheckUnusedKeyspaces> open = findOpenCheck(position);
-        boolean isEnding = position.currentSteps(ReleaseSchema.class).findAny().isPresent();
-        if (open.isEmpty()
-                || (!isEnding
-                        && position.currentSteps(RebuildDatacenter.class)
-                                .findAny()
-                                .isEmpty())) {
-            return Optional.empty();
-        }
-        CheckUnusedKeyspaces step = open.get();
-        Usage usage = context.notes()
+        CheckUnusedKeyspaces step = findOpenCheck(position).orElseThrow();
+        Set<String> used = context.notes()
                 .find(noteKey(step))
-                .filter(last ->
-                        !isEnding && context.now().isBefore(last.at().plus(ClientCheckIntervals.SHORT_QUIET_PERIOD)))
-                .orElseGet(() -> update(
-                        step, sampler.sampleDatacenter(context.cluster(), step.datacenter(), context.now()), context));
-        if (usage.lastUse().isEmpty()) {
+                .map(usage -> usage.lastUse().keySet())
+                .orElse(Set.of());
+        if (used.isEmpty()) {
             return Optional.empty();
         }
         String warning = "Clients used "
-                + String.join(", ", new TreeSet<>(usage.lastUse().keySet())) + " through " + step.datacenter()
+                + String.join(", ", new TreeSet<>(used)) + " through " + step.datacenter()
                 + " during the copy, and may have missed rows";
         Incident.recordOnce(context.notes(), warning, context.now());
-        return raise(warning, usage.lastUse().keySet().stream(), context);
+        return raise(warning, used.stream(), context);
     }
 
     private Optional<Outcome> findObstacle(CheckUnusedKeyspaces step, StepContext context) {
@@ -185,12 +177,11 @@ final class CheckUnusedKeyspacesHandler
     }
 
     /** Returns the check whose copy has not ended yet. */
-    private static Optional<CheckUnusedKeyspaces> findOpenCheck(Position position) {
+    public static Optional<CheckUnusedKeyspaces> findOpenCheck(Position position) {
         return position.completedSteps().stream()
                 .filter(step -> step instanceof CheckUnusedKeyspaces || step instanceof ReleaseSchema)
                 .reduce((earlier, later) -> later)
-                .filter(step ->
-                        step instanceof CheckUnusedKeyspaces && position.direction() == RunState.Direction.FORWARD)
+                .filter(CheckUnusedKeyspaces.class::isInstance)
                 .map(CheckUnusedKeyspaces.class::cast);
     }
 

@@ -9,7 +9,6 @@ import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
@@ -28,9 +27,9 @@ import java.util.stream.Stream;
  * <p>The warning remains until the operator acknowledges (waives) the clients' requests.
  */
 @Singleton
-final class EmptyDatacenterWatcher implements RunWatcher {
+public final class EmptyDatacenterWatcher implements RunWatcher {
 
-    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(15);
 
     private final ClientSampler sampler;
 
@@ -39,10 +38,30 @@ final class EmptyDatacenterWatcher implements RunWatcher {
     }
 
     @Override
-    public Optional<Outcome> watch(Position position, StepContext context) {
-        if (position.direction() != RunState.Direction.FORWARD) {
-            return Optional.empty();
+    public boolean hasWork(Position position, StepContext context) {
+        return listUnverifiedDatacenters(position).findAny().isPresent();
+    }
+
+    @Override
+    public boolean isUrgent(Position position, StepContext context) {
+        return listUnverifiedDatacenters(position)
+                .anyMatch(datacenter -> new NewDatacenterClientTracker(datacenter, context)
+                        .findLog()
+                        .isEmpty());
+    }
+
+    @Override
+    public void read(Position position, StepContext context) {
+        for (String datacenter : listUnverifiedDatacenters(position).toList()) {
+            NewDatacenterClientTracker tracker = new NewDatacenterClientTracker(datacenter, context);
+            tracker.saveLog(
+                    addSample(tracker.findOrCreateLog().clearAlertIfWaived(datacenter, context), datacenter, context));
         }
+    }
+
+    @Override
+    public Optional<Outcome> watch(Position position, StepContext context) {
+
         Optional<Outcome> warning = Optional.empty();
         for (String datacenter : listFilledDatacenters(position)) {
             NewDatacenterClientTracker tracker = new NewDatacenterClientTracker(datacenter, context);
@@ -62,11 +81,7 @@ final class EmptyDatacenterWatcher implements RunWatcher {
     private Optional<Outcome> watchDatacenter(
             NewDatacenterClientTracker tracker, String datacenter, StepContext context) {
         Optional<ClientActivityLog> storedLog = tracker.findLog();
-        ClientActivityLog currentLog =
-                storedLog.orElseGet(tracker::findOrCreateLog).clearAlertIfWaived(datacenter, context);
-        boolean isDue = storedLog.isEmpty()
-                || !context.now().isBefore(currentLog.latest().taken().plus(SAMPLE_INTERVAL));
-        ClientActivityLog log = isDue ? addSample(currentLog, datacenter, context) : currentLog;
+        ClientActivityLog log = storedLog.orElseGet(tracker::findOrCreateLog).clearAlertIfWaived(datacenter, context);
         if (!storedLog.equals(Optional.of(log))) {
             tracker.saveLog(log);
         }
@@ -81,7 +96,7 @@ final class EmptyDatacenterWatcher implements RunWatcher {
                         + " before it was verified, and their reads may have missed rows. Correct them now,"
                         + " or roll back",
                 tracker.listObjections(log, log::hasSentRequests),
-                SAMPLE_INTERVAL);
+                RECHECK_INTERVAL);
     }
 
     private ClientActivityLog addSample(ClientActivityLog log, String datacenter, StepContext context) {
@@ -91,6 +106,10 @@ final class EmptyDatacenterWatcher implements RunWatcher {
         } catch (UnreachableException | UnreachableClusterException | NodeRefusedException e) {
             return log.withGap("The cluster could not be reached at one or more samples.");
         }
+    }
+
+    private static Stream<String> listUnverifiedDatacenters(Position position) {
+        return listFilledDatacenters(position).stream().filter(datacenter -> isVerificationAhead(position, datacenter));
     }
 
     /** Returns the plan's new datacenters in which a user keyspace has been given replicas. */

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * <p>This guard prevents failed client requests, not data loss. The operator can overrule it.
  */
 @Singleton
-final class ReturnedClientsGuard implements DeletionGuard {
+public final class ReturnedClientsGuard implements DeletionGuard {
 
     private static final NoteKey<LateProof> LATE_PROOF_KEY = new NoteKey<>("clients/unproven", LateProof.class);
 
@@ -47,15 +47,12 @@ final class ReturnedClientsGuard implements DeletionGuard {
     }
 
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
+    public StepObjection describeRisk(Step step, Position position) {
         String datacenters = String.join(",", findQuietPeriods(step, position).keySet());
-        return datacenters.isEmpty()
-                ? Optional.empty()
-                : Optional.of(StepObjection.loss(
-                        "clients",
-                        datacenters,
-                        "The requests of any client that still uses " + datacenters
-                                + " fail once its replicas are withdrawn."));
+        return StepObjection.loss(
+                "clients",
+                datacenters,
+                "The requests of any client that still uses " + datacenters + " fail once its replicas are withdrawn.");
     }
 
     @Override
@@ -134,7 +131,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
      * Returns the datacenters that must have no clients before this step, because it removes their replicas or is the
      * point of no return. Each maps to the required time without client requests.
      */
-    private static Map<String, Duration> findQuietPeriods(Step step, Position position) {
+    public static Map<String, Duration> findQuietPeriods(Step step, Position position) {
         boolean isForward = position.direction() == RunState.Direction.FORWARD;
         Stream<ProveNoClients> proofs =
                 isForward ? position.completedSteps(ProveNoClients.class) : position.undoneSteps(ProveNoClients.class);

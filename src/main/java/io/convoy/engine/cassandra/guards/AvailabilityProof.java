@@ -17,7 +17,7 @@ import java.util.Optional;
  * down node, because waiting harms them more. So does a rollback, if every keyspace keeps its quorum without that node.
  */
 @Singleton
-final class AvailabilityProof implements ClientGateProof {
+public final class AvailabilityProof implements ClientGateProof {
 
     private final GuardClusterAccess clusterAccess;
 
@@ -28,16 +28,6 @@ final class AvailabilityProof implements ClientGateProof {
     @Override
     public String name() {
         return "availability";
-    }
-
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return ClientCutover.find(position).isPresent();
-    }
-
-    @Override
-    public boolean appliesToForgottenGates() {
-        return true;
     }
 
     @Override

@@ -11,11 +11,8 @@ import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
-import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.Replication;
 import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
@@ -33,7 +30,7 @@ import java.util.Optional;
  * baseline is the snapshot from when the repair began.
  */
 @Singleton
-final class ConversionGuard implements DeletionGuard {
+public final class ConversionGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -44,29 +41,12 @@ final class ConversionGuard implements DeletionGuard {
     }
 
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return findRepairAfter(step, position).map(ConversionGuard::describeLoss);
+    public StepObjection describeRisk(Step step, Position position) {
+        return describeLoss(getNextRepair(position));
     }
 
-    /**
-     * Returns the repair step that directly follows this replication change. The result is empty during a rollback and
-     * once a new datacenter has joined.
-     *
-     * <p>Every Convoy release plans that repair step if and only if the change moves replicas to other nodes, so its
-     * presence identifies the changes that need this guard.
-     */
-    private static Optional<RepairKeyspace> findRepairAfter(Step step, Position position) {
-        if (!(step instanceof SetReplication change)
-                || position.direction() == Direction.BACK
-                || position.completedSteps(JoinDatacenter.class).findAny().isPresent()) {
-            return Optional.empty();
-        }
-        return PlanQueries.findStepsFrom(position.plan(), position.step() + 1, Step.class)
-                .limit(1)
-                .filter(RepairKeyspace.class::isInstance)
-                .map(RepairKeyspace.class::cast)
-                .filter(repair -> repair.keyspace().equals(change.keyspace()))
-                .findFirst();
+    private static RepairKeyspace getNextRepair(Position position) {
+        return position.laterSteps(RepairKeyspace.class).findFirst().orElseThrow();
     }
 
     private static StepObjection describeLoss(RepairKeyspace repair) {
@@ -78,7 +58,7 @@ final class ConversionGuard implements DeletionGuard {
 
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
-        RepairKeyspace repair = findRepairAfter(step, position).orElseThrow();
+        RepairKeyspace repair = getNextRepair(position);
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
         Replication currentReplication = layout.keyspaces().get(repair.keyspace());
         if (currentReplication == null || !currentReplication.strategy().equals(Replication.SIMPLE)) {

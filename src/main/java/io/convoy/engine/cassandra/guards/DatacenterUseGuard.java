@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * in the old datacenter that no later step removes.
  */
 @Singleton
-final class DatacenterUseGuard implements DeletionGuard {
+public final class DatacenterUseGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -50,11 +50,9 @@ final class DatacenterUseGuard implements DeletionGuard {
     }
 
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
+    public StepObjection describeRisk(Step step, Position position) {
         List<String> leavingDatacenters = listLeavingDatacenters(step, position.plan());
-        return leavingDatacenters.isEmpty()
-                ? Optional.empty()
-                : Optional.of(DatacenterDependencies.datacenterLoss(String.join("+", leavingDatacenters)));
+        return DatacenterDependencies.datacenterLoss(String.join("+", leavingDatacenters));
     }
 
     @Override
@@ -94,7 +92,7 @@ final class DatacenterUseGuard implements DeletionGuard {
      * the datacenters that later steps will remove. {@code DeleteCluster} deletes the new K8ssandraCluster; {@code
      * RetireCluster} and {@code ClearCluster} delete the old one.
      */
-    private static List<String> listLeavingDatacenters(Step step, ChangePlan plan) {
+    public static List<String> listLeavingDatacenters(Step step, ChangePlan plan) {
         if (step instanceof DecommissionNode decommission) {
             return List.of(decommission.datacenter());
         }
@@ -102,16 +100,12 @@ final class DatacenterUseGuard implements DeletionGuard {
             return List.of(leave.datacenter());
         }
         if (step instanceof RetireNodes retire) {
-            // The RetireNodes steps of Kafka plans are ignored. A Kafka plan is recognised by adding no Cassandra
-            // datacenter.
-            return PlanQueries.listNewDatacenters(plan).isEmpty() ? List.of() : List.of(retire.datacenter());
+            return List.of(retire.datacenter());
         }
         if (step instanceof DeleteCluster) {
             return PlanQueries.listNewDatacenters(plan);
         }
-        return step instanceof PointOfNoReturn || step instanceof RetireCluster || step instanceof ClearCluster
-                ? PlanQueries.listRetiredDatacenters(plan)
-                : List.of();
+        return PlanQueries.listRetiredDatacenters(plan);
     }
 
     @Override

@@ -9,21 +9,17 @@ import io.convoy.engine.cassandra.baseline.LossLog;
 import io.convoy.engine.cassandra.verify.FinishTransactionsHandler;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.DowntimeBound;
 import io.convoy.migration.execution.guard.NestedStep;
-import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
-import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.StepRole;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -46,7 +42,7 @@ import java.util.function.BiFunction;
  * From then on, a {@link DowntimeWatch} applies the bound.
  */
 @Singleton
-final class DowntimeProof implements DowntimeBound {
+public final class DowntimeProof implements ClientGateProof, DowntimeBound {
 
     private static final NoteKey<FinishTransactionsHandler.PaxosRepairMemory> REHEARSAL_KEY =
             new NoteKey<>("downtime-rehearsal", FinishTransactionsHandler.PaxosRepairMemory.class);
@@ -94,22 +90,8 @@ final class DowntimeProof implements DowntimeBound {
     }
 
     @Override
-    public OrderedCheck.Stage stage() {
-        return OrderedCheck.Stage.FINAL;
-    }
-
-    /** The name sorts after those of the other proofs, whose passes change the estimate. */
-    @Override
     public String name() {
         return "short-downtime";
-    }
-
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return gate.action() == ClientGate.Action.STOP
-                && position.direction() == Direction.FORWARD
-                && findFinishStep(position).isPresent()
-                && ClientCutover.find(position).isPresent();
     }
 
     @Override
@@ -138,17 +120,6 @@ final class DowntimeProof implements DowntimeBound {
                                 .awaitRecovery()
                                 .or(() -> judge(position, state, context));
         };
-    }
-
-    /** The steps of an amendment must not be repeated. */
-    @Override
-    public boolean allowsCancellation(Position position) {
-        List<PlannedStep> steps = position.plan().steps();
-        return PlanQueries.findPassBudget(position.plan()).isPresent()
-                && ClientDowntime.findAt(steps, position.step())
-                        .filter(downtime -> steps.subList(downtime.stop(), downtime.start()).stream()
-                                .noneMatch(StepRole.IN_AMENDMENT::matches))
-                        .isPresent();
     }
 
     @Override

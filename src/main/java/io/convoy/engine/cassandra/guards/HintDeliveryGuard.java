@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * <p>The last pass covers the hints from before its start, but not those of a waived client or a waived table.
  */
 @Singleton
-final class HintDeliveryGuard implements DeletionGuard {
+public final class HintDeliveryGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
@@ -40,15 +40,13 @@ final class HintDeliveryGuard implements DeletionGuard {
     }
 
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
+    public StepObjection describeRisk(Step step, Position position) {
         String leavingDatacenters =
                 ReplicaRemoval.joinNames(ReplicaRemoval.listPlanned(step, position), ReplicaRemoval::leavingDatacenter);
-        return leavingDatacenters.isEmpty()
-                ? Optional.empty()
-                : Optional.of(StepObjection.loss(
-                        "hints",
-                        leavingDatacenters,
-                        "Writes that nodes of " + leavingDatacenters + " still hold as hints for another datacenter."));
+        return StepObjection.loss(
+                "hints",
+                leavingDatacenters,
+                "Writes that nodes of " + leavingDatacenters + " still hold as hints for another datacenter.");
     }
 
     @Override

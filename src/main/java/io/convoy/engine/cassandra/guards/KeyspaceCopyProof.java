@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * first, like any incomplete copy. A rollback fills only the latter, because the new datacenter may be dead.
  */
 @Singleton
-final class KeyspaceCopyProof implements ClientGateProof {
+public final class KeyspaceCopyProof implements ClientGateProof {
 
     private static final NoteKey<Findings> FINDINGS_KEY = new NoteKey<>("gate-keyspaces", Findings.class);
 
@@ -58,11 +58,6 @@ final class KeyspaceCopyProof implements ClientGateProof {
     @Override
     public String name() {
         return "keyspaces";
-    }
-
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return ClientCutover.find(position).isPresent();
     }
 
     @Override

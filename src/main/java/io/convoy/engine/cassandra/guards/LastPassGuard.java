@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * its loss.
  */
 @Singleton
-final class LastPassGuard implements DeletionGuard {
+public final class LastPassGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -39,21 +39,12 @@ final class LastPassGuard implements DeletionGuard {
     }
 
     @Override
-    public Stage stage() {
-        return Stage.COMPARISON;
-    }
-
-    @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
+    public StepObjection describeRisk(Step step, Position position) {
         List<ReplicaRemoval> removals = ReplicaRemoval.listPlanned(step, position);
         String keyspaces = ReplicaRemoval.joinNames(removals, ReplicaRemoval::keyspace);
         String leavingDatacenters = ReplicaRemoval.joinNames(removals, ReplicaRemoval::leavingDatacenter);
-        return removals.isEmpty()
-                ? Optional.empty()
-                : Optional.of(DatacenterDependencies.keyspaceLoss(
-                        keyspaces,
-                        leavingDatacenters,
-                        "Writes to " + keyspaces + " that only " + leavingDatacenters + " has."));
+        return DatacenterDependencies.keyspaceLoss(
+                keyspaces, leavingDatacenters, "Writes to " + keyspaces + " that only " + leavingDatacenters + " has.");
     }
 
     @Override

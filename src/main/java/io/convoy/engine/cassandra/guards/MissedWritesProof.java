@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * </ol>
  */
 @Singleton
-final class MissedWritesProof implements ClientGateProof {
+public final class MissedWritesProof implements ClientGateProof {
 
     static final String NAME = VerifyDatacenter.PROOF;
 
@@ -57,23 +57,8 @@ final class MissedWritesProof implements ClientGateProof {
     }
 
     @Override
-    public Stage stage() {
-        return Stage.COMPARISON;
-    }
-
-    @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return ClientCutover.find(position).isPresent();
-    }
-
-    @Override
-    public boolean appliesToForgottenGates() {
-        return true;
     }
 
     @Override

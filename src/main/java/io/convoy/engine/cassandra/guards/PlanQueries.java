@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Pure queries on the steps of a change plan. */
-final class PlanQueries {
+public final class PlanQueries {
 
     private PlanQueries() {}
 
@@ -59,7 +59,7 @@ final class PlanQueries {
     }
 
     /** Returns empty for a plan of 0.4.0 or older. */
-    static Optional<Duration> findPassBudget(ChangePlan plan) {
+    public static Optional<Duration> findPassBudget(ChangePlan plan) {
         return findSteps(plan, VerifyDatacenter.class)
                 .flatMap(step -> step.passBudget().stream())
                 .findFirst();

@@ -10,7 +10,6 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
-import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.stream.Collectors;
  * The gates and the withdrawals ask the same rule again, so an overridden step skips no pass.
  */
 @Singleton
-final class PlannedPasses implements StepPreparation {
+public final class PlannedPasses implements StepPreparation {
 
     private final GuardClusterAccess clusterAccess;
 
@@ -32,18 +31,9 @@ final class PlannedPasses implements StepPreparation {
     }
 
     @Override
-    public Stage stage() {
-        return Stage.COMPARISON;
-    }
-
-    @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        Step current = position.findCurrentStep().orElseThrow();
-        if (current instanceof PointOfNoReturn
-                && position.completedSteps(VerifyDatacenter.class).findAny().isPresent()) {
+        if (!(position.getCurrentStep(Step.class) instanceof VerifyDatacenter step)) {
             brief(position, context);
-        }
-        if (!(current instanceof VerifyDatacenter step)) {
             return Optional.empty();
         }
         List<PassRequest> requests = listRequests(step, position, context);

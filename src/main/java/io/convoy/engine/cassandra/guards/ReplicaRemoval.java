@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
  * @param replicasLeft the replication factor in the leaving datacenter after the step
  * @param initialComparison the plan's first step that compares the keyspace's rows between the two datacenters
  */
-record ReplicaRemoval(
+public record ReplicaRemoval(
         String keyspace,
         String leavingDatacenter,
         String remainingDatacenter,
@@ -43,7 +43,7 @@ record ReplicaRemoval(
      * Lists the keyspaces and datacenters from which the step removes replicas, according to the plan alone and without
      * reading the cluster.
      */
-    static List<ReplicaRemoval> listPlanned(Step step, Position position) {
+    public static List<ReplicaRemoval> listPlanned(Step step, Position position) {
         boolean isRollback = position.direction() == Direction.BACK;
         boolean changesReplicas =
                 step instanceof SetReplication || step instanceof DetachCluster || step instanceof DeleteCluster;

@@ -24,7 +24,7 @@ import java.util.Optional;
  * a change to or from SimpleStrategy while new nodes are in the ring.
  */
 @Singleton
-final class ReplicationDriftGuard implements DeletionGuard {
+public final class ReplicationDriftGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -35,13 +35,8 @@ final class ReplicationDriftGuard implements DeletionGuard {
     }
 
     @Override
-    public Stage stage() {
-        return Stage.FINAL;
-    }
-
-    @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return step instanceof SetReplication change ? Optional.of(describeLoss(change)) : Optional.empty();
+    public StepObjection describeRisk(Step step, Position position) {
+        return describeLoss((SetReplication) step);
     }
 
     @Override

@@ -44,7 +44,7 @@ import java.util.TreeMap;
  * </ol>
  */
 @Singleton
-final class LostNodeRemoval implements StepPreparation {
+public final class LostNodeRemoval implements StepPreparation {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final String ROLES = "system_auth";

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Tells the operator what to do about a lost node that Convoy does not remove from the ring. */
 @Singleton
-final class LostNodeWatcher implements RunWatcher {
+public final class LostNodeWatcher implements RunWatcher {
 
     private final CassandraConnections connections;
 

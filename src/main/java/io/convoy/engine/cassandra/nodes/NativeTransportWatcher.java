@@ -10,26 +10,22 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
-import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.PlannedStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Names the old nodes on which {@code nodetool disablebinary} was run, as is customary after a cutover. Convoy reads their
  * clients, hints and rows over CQL until they leave, and each of those checks would only see a node that does not answer.
  */
 @Singleton
-final class NativeTransportWatcher implements RunWatcher {
+public final class NativeTransportWatcher implements RunWatcher {
 
     private static final NoteKey<Reading> KEY = new NoteKey<>("native-transport", Reading.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);
 
     /**
      * The nodes that ran without their native transport.
@@ -45,21 +41,26 @@ final class NativeTransportWatcher implements RunWatcher {
     }
 
     @Override
+    public void read(Position position, StepContext context) {
+        List<String> earlier = context.notes().find(KEY).map(Reading::disabled).orElse(List.of());
+        List<String> disabled = findDisabled(
+                connections.forCluster(context.cluster()),
+                Decommissions.listWaiting(position)
+                        .map(DecommissionNode::address)
+                        .toList());
+        context.notes()
+                .put(
+                        KEY,
+                        new Reading(
+                                context.now(),
+                                disabled,
+                                disabled.stream().filter(earlier::contains).toList()));
+    }
+
+    @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        List<String> nodes = listNeededNodes(position);
-        if (nodes.isEmpty()) {
-            return Optional.empty();
-        }
-        Reading reading = context.notes().find(KEY).orElse(new Reading(Instant.EPOCH, List.of(), List.of()));
-        if (!context.now().isBefore(reading.at().plus(INTERVAL))) {
-            List<String> disabled = findDisabled(connections.forCluster(context.cluster()), nodes);
-            reading = new Reading(
-                    context.now(),
-                    disabled,
-                    disabled.stream().filter(reading.disabled()::contains).toList());
-            context.notes().put(KEY, reading);
-        }
-        String names = String.join(", ", reading.confirmed());
+        String names = String.join(
+                ", ", context.notes().find(KEY).map(Reading::confirmed).orElse(List.of()));
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Outcome.NeedsOperator.of(
@@ -67,26 +68,7 @@ final class NativeTransportWatcher implements RunWatcher {
                         "The native transport of " + names + " is disabled",
                         List.of("Run 'nodetool enablebinary' on " + names
                                 + ". Convoy needs CQL on the old nodes until their decommission."),
-                        INTERVAL));
-    }
-
-    /** Lists, once a client gate has been passed, the nodes of the old datacenters that have not begun to leave. */
-    private static List<String> listNeededNodes(Position position) {
-        List<PlannedStep> steps = position.plan().steps();
-        if (steps.stream().limit(position.step()).allMatch(step -> ClientGate.ofStep(step)
-                .isEmpty())) {
-            return List.of();
-        }
-        Set<String> leaving = position.startedSteps(DecommissionNode.class)
-                .map(DecommissionNode::datacenter)
-                .collect(Collectors.toSet());
-        return steps.stream()
-                .map(PlannedStep::apply)
-                .filter(DecommissionNode.class::isInstance)
-                .map(DecommissionNode.class::cast)
-                .filter(node -> !leaving.contains(node.datacenter()))
-                .map(DecommissionNode::address)
-                .toList();
+                        RECHECK_INTERVAL));
     }
 
     private List<String> findDisabled(ClusterConnections cluster, List<String> nodes) {

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * lead to a new node (see {@link CassandraSeeds}).
  */
 @Singleton
-final class NewNodeOrderCheck implements PlanCheck, StepPrecondition {
+public final class NewNodeOrderCheck implements PlanCheck, StepPrecondition {
 
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
@@ -83,13 +83,12 @@ final class NewNodeOrderCheck implements PlanCheck, StepPrecondition {
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
         Cluster cluster = context.cluster();
-        return position.findCurrentStep()
-                .flatMap(NewNodeOrderCheck::asCassandraOrder)
-                .flatMap(step -> findSeedProblem(cluster, step, node -> NodeOrder.of(cluster, step, node)
-                                .settings())
-                        .or(() -> findNameConflicts(cluster, step).stream()
-                                .map(Map.Entry::getValue)
-                                .findFirst()))
+        ProvisionNodes step = position.getCurrentStep(ProvisionNodes.class);
+        return findSeedProblem(
+                        cluster, step, node -> NodeOrder.of(cluster, step, node).settings())
+                .or(() -> findNameConflicts(cluster, step).stream()
+                        .map(Map.Entry::getValue)
+                        .findFirst())
                 .map(problem -> new Outcome.Blocked(
                         RunCode.ADDRESS_CONFLICT,
                         problem + ". Convoy orders no node. " + AddressConflicts.REMEDY,

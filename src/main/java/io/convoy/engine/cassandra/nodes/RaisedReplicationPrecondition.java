@@ -1,7 +1,6 @@
 package io.convoy.engine.cassandra.nodes;
 
 import io.convoy.engine.cassandra.connection.CassandraConnections;
-import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -23,7 +22,7 @@ import java.util.Optional;
  * operators change their factors on purpose.
  */
 @Singleton
-final class RaisedReplicationPrecondition implements StepPrecondition {
+public final class RaisedReplicationPrecondition implements StepPrecondition {
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
@@ -35,11 +34,7 @@ final class RaisedReplicationPrecondition implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (!(position.findCurrentStep().orElse(null) instanceof SetReplication step)
-                || Keyspace.isSystem(step.keyspace())
-                || Keyspace.isManagedByK8ssandra(step.keyspace())) {
-            return Optional.empty();
-        }
+        SetReplication step = position.getCurrentStep(SetReplication.class);
         return SchemaReader.readReplication(
                         connections.forCluster(context.cluster()).connectToAnyNode(), step.keyspace())
                 .flatMap(current -> objectToFewerReplicas(step, current, context));

@@ -1,7 +1,6 @@
 package io.convoy.engine.cassandra.nodes;
 
 import io.convoy.engine.cassandra.connection.CassandraConnections;
-import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.migration.execution.guard.BackgroundTask;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
@@ -10,7 +9,7 @@ import jakarta.inject.Singleton;
 
 /** Stores the ring that the step has read. A move to Kubernetes needs none, because Kubernetes lists its pods. */
 @Singleton
-final class RingMembersTask implements BackgroundTask {
+public final class RingMembersTask implements BackgroundTask {
 
     private final CassandraConnections connections;
 
@@ -20,8 +19,7 @@ final class RingMembersTask implements BackgroundTask {
 
     @Override
     public void advance(Position position, StepContext context) {
-        if (position.plan().strategy().equals(DatacenterMigration.STRATEGY)
-                && !context.cluster().movesToKubernetes()) {
+        if (!context.cluster().movesToKubernetes()) {
             StoredMembers.save(
                     context.notes(), connections.forCluster(context.cluster()).listKnownEndpoints());
         }

@@ -13,9 +13,6 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
-import io.convoy.migration.plan.model.KubernetesStep.PauseOperators;
-import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.StepTrait;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** Names the old nodes that are down after the pause of a cass-operator. The warning ends that pause, so that they can start. */
 @Singleton
-final class StoppedPodsWatcher implements RunWatcher {
+public final class StoppedPodsWatcher implements RunWatcher {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
 
     private final CassandraConnections connections;
@@ -36,10 +33,9 @@ final class StoppedPodsWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        Set<String> datacenters = listNeededDatacenters(position);
-        if (datacenters.isEmpty()) {
-            return Optional.empty();
-        }
+        Set<String> datacenters = Decommissions.listWaiting(position)
+                .map(DecommissionNode::datacenter)
+                .collect(Collectors.toSet());
         String names = String.join(", ", listDownNodes(connections.forCluster(context.cluster()), datacenters));
         return names.isEmpty()
                 ? Optional.empty()
@@ -50,22 +46,6 @@ final class StoppedPodsWatcher implements RunWatcher {
                                 "If a restarted pod stays down, send POST /api/v0/lifecycle/start to its Management API."
                                         + " Remove a node that has lost its volume with 'nodetool removenode'."),
                         POLL_INTERVAL));
-    }
-
-    /** Only a cass-operator is paused after the point of no return. A decommission removes its datacenter's down nodes itself. */
-    private static Set<String> listNeededDatacenters(Position position) {
-        if (position.completedSteps(Step.class)
-                .dropWhile(step -> !step.traits().has(StepTrait.Flag.POINT_OF_NO_RETURN))
-                .noneMatch(PauseOperators.class::isInstance)) {
-            return Set.of();
-        }
-        Set<String> leaving = position.startedSteps(DecommissionNode.class)
-                .map(DecommissionNode::datacenter)
-                .collect(Collectors.toSet());
-        return position.laterSteps(DecommissionNode.class)
-                .map(DecommissionNode::datacenter)
-                .filter(datacenter -> !leaving.contains(datacenter))
-                .collect(Collectors.toSet());
     }
 
     private static List<String> listDownNodes(ClusterConnections cluster, Set<String> datacenters) {

@@ -13,7 +13,6 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.CassandraStep;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -30,7 +29,7 @@ import java.util.function.Predicate;
  * missed can come back.
  */
 @Singleton
-final class ReaperPauseWatcher implements RunWatcher {
+public final class ReaperPauseWatcher implements RunWatcher {
 
     private static final NoteKey<ReaperPause> NOTE = new NoteKey<>("reaper-pause", ReaperPause.class);
     private static final int WARNING_PERCENT = 80;
@@ -42,7 +41,7 @@ final class ReaperPauseWatcher implements RunWatcher {
     /** Reaper's usual interval. A shorter time between two pauses may not have repaired every table, so they count as one. */
     private static final Duration REPAIR_CYCLE = Duration.ofDays(7);
 
-    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
+    public static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
 
     /**
      * The pause as the run's notes store it.
@@ -70,10 +69,29 @@ final class ReaperPauseWatcher implements RunWatcher {
     }
 
     @Override
+    public boolean hasWork(Position position, StepContext context) {
+        return isPaused.test(context);
+    }
+
+    @Override
+    public void read(Position position, StepContext context) {
+        Instant now = context.now();
+        context.notes()
+                .put(
+                        NOTE,
+                        context.notes()
+                                .find(NOTE)
+                                .map(known -> new ReaperPause(
+                                        known.pausedSince(),
+                                        now,
+                                        listTablesAtRisk(
+                                                context.cluster(), Duration.between(known.pausedSince(), now))))
+                                .orElseGet(() -> new ReaperPause(now, now, List.of())));
+    }
+
+    @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        if (position.plan().steps().stream().noneMatch(step -> step.apply() instanceof CassandraStep.PauseRepairs)) {
-            return Optional.empty();
-        }
+
         if (!isPaused.test(context)) {
             context.notes()
                     .find(NOTE)
@@ -81,8 +99,8 @@ final class ReaperPauseWatcher implements RunWatcher {
                     .ifPresent(pause -> context.notes().remove(NOTE));
             return Optional.empty();
         }
-        ReaperPause pause = updatePause(context);
-        if (pause.tables().isEmpty()) {
+        ReaperPause pause = context.notes().find(NOTE).orElse(null);
+        if (pause == null || pause.tables().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(Outcome.NeedsOperator.of(
@@ -94,21 +112,6 @@ final class ReaperPauseWatcher implements RunWatcher {
                         "Raise gc_grace_seconds of these tables until the move and its repair are over. Otherwise rows whose deletion a replica has missed can come back. Convoy checks again every "
                                 + DurationText.format(CHECK_INTERVAL) + "."),
                 CHECK_INTERVAL));
-    }
-
-    private ReaperPause updatePause(StepContext context) {
-        Instant now = context.now();
-        Optional<ReaperPause> stored = context.notes().find(NOTE);
-        if (stored.isPresent() && now.isBefore(stored.get().checkedAt().plus(CHECK_INTERVAL))) {
-            return stored.get();
-        }
-        ReaperPause pause = stored.map(known -> new ReaperPause(
-                        known.pausedSince(),
-                        now,
-                        listTablesAtRisk(context.cluster(), Duration.between(known.pausedSince(), now))))
-                .orElseGet(() -> new ReaperPause(now, now, List.of()));
-        context.notes().put(NOTE, pause);
-        return pause;
     }
 
     private List<String> listTablesAtRisk(Cluster cluster, Duration age) {

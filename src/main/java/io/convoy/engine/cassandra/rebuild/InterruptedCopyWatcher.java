@@ -11,10 +11,8 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep;
-import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.StepRole;
 import jakarta.inject.Singleton;
@@ -30,7 +28,7 @@ import java.util.TreeSet;
  * nodes. The rollback does not wait for them, because the clients' return ends the harm.
  */
 @Singleton
-final class InterruptedCopyWatcher implements RunWatcher {
+public final class InterruptedCopyWatcher implements RunWatcher {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
@@ -42,13 +40,7 @@ final class InterruptedCopyWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        List<PlannedStep> steps = position.plan().steps();
-        if (position.direction() == RunState.Direction.FORWARD
-                || steps.stream().limit(position.step() + 1L).allMatch(step -> ClientGate.ofStep(step)
-                        .isEmpty())) {
-            return Optional.empty();
-        }
-        for (PlannedStep step : steps) {
+        for (PlannedStep step : position.plan().steps()) {
             if (step.apply() instanceof CassandraStep.RebuildDatacenter copy && StepRole.IN_AMENDMENT.matches(step)) {
                 List<String> tables = listSuspectTables(step.id(), copy, context);
                 if (!tables.isEmpty()) {

@@ -14,10 +14,8 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.steps.GapCheck;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepTrait;
 import jakarta.inject.Singleton;
@@ -36,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The tables are read only before and after the rebuild and each of its gaps.
  */
 @Singleton
-final class PlatformRebuildCheck implements StepPrecondition, GapCheck {
+public final class PlatformRebuildCheck implements StepPrecondition, GapCheck {
 
     private static final NoteKey<Reading> KEY = new NoteKey<>("platform-rebuild-tables", Reading.class);
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
@@ -56,20 +54,9 @@ final class PlatformRebuildCheck implements StepPrecondition, GapCheck {
         this.connections = connections;
     }
 
-    /** A gap is recorded only after all other checks have agreed to it. */
-    @Override
-    public Stage stage() {
-        return Stage.FINAL;
-    }
-
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        Step step = position.findCurrentStep().orElse(null);
-        if (step == null
-                || step instanceof CassandraStep.RebuildDatacenter
-                || position.direction() == RunState.Direction.BACK) {
-            return Optional.empty();
-        }
+        Step step = position.getCurrentStep(Step.class);
         Optional<Reading> stored = context.notes().find(KEY);
         Optional<StepTrait.Rebuilds> rebuild = step.traits().find(StepTrait.Rebuilds.class);
         if (rebuild.isEmpty()) {
@@ -84,6 +71,11 @@ final class PlatformRebuildCheck implements StepPrecondition, GapCheck {
         // The poll ends here, because the reading must be stored before the next stream starts.
         return Optional.of(
                 Outcome.waiting("Recorded the tables' ids and truncations before the copy", Duration.ofMillis(50)));
+    }
+
+    @Override
+    public boolean isLast() {
+        return true;
     }
 
     @Override

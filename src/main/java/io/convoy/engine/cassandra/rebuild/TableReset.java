@@ -18,10 +18,8 @@ import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
-import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.Replication;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -80,18 +78,9 @@ public final class TableReset implements StepPreparation {
         return true;
     }
 
-    /** An overridden step must not leave the keyspace without its replicas. */
-    @Override
-    public boolean isMandatory(Position position) {
-        return true;
-    }
-
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (position.direction() == Direction.BACK
-                || position.currentSteps(VerifyDatacenter.class).findAny().isEmpty()) {
-            return Optional.empty();
-        }
+
         return context.notes()
                 .find(KEY)
                 .map(reset -> new Outcome.Waiting(

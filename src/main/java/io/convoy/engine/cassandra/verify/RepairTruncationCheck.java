@@ -20,7 +20,7 @@ import java.util.Optional;
  * rows back, and the next pass could spread them.
  */
 @Singleton
-final class RepairTruncationCheck implements StepPrecondition {
+public final class RepairTruncationCheck implements StepPrecondition {
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
     private static final String REMEDY =

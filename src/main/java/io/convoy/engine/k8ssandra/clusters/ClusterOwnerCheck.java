@@ -11,7 +11,6 @@ import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.migration.plan.model.KubernetesStep.DeleteCluster;
 import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
@@ -23,7 +22,7 @@ import java.util.Optional;
  * API server lists who has written a resource, and Convoy is among the writers of each that it has created.
  */
 @Singleton
-final class ClusterOwnerCheck implements StepPrecondition {
+public final class ClusterOwnerCheck implements StepPrecondition {
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
@@ -35,13 +34,11 @@ final class ClusterOwnerCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        return position.findCurrentStep().flatMap(step -> check(step, context));
+        return check(position.getCurrentStep(Step.class), context);
     }
 
     Optional<Outcome> check(Step step, StepContext context) {
-        if (!(step instanceof ApplyCluster || step instanceof DeleteCluster)) {
-            return Optional.empty();
-        }
+
         try {
             return KubernetesSides.of(context.cluster(), kubernetesClients)
                     .target()

@@ -19,7 +19,7 @@ import java.util.Optional;
  * the deletion had begun, the guards would otherwise wait for nodes that no longer exist.
  */
 @Singleton
-final class FinishedDeletionCheck implements StepPrecondition {
+public final class FinishedDeletionCheck implements StepPrecondition {
     private final KubernetesClients kubernetesClients;
 
     FinishedDeletionCheck(KubernetesClients kubernetesClients) {
@@ -28,9 +28,8 @@ final class FinishedDeletionCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (!(position.findCurrentStep().orElse(null) instanceof KubernetesStep.DeleteCluster step)
-                || step.locations().isEmpty()
-                || BegunDeletion.exists(context.notes(), context.step())) {
+        KubernetesStep.DeleteCluster step = position.getCurrentStep(KubernetesStep.DeleteCluster.class);
+        if (step.locations().isEmpty() || BegunDeletion.exists(context.notes(), context.step())) {
             return Optional.empty();
         }
         try {

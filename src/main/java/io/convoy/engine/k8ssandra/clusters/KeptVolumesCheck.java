@@ -24,7 +24,7 @@ import java.util.Optional;
  * so before cass-operator is paused too, because its webhooks then refuse every change of a CassandraDatacenter.
  */
 @Singleton
-final class KeptVolumesCheck implements StepPreparation {
+public final class KeptVolumesCheck implements StepPreparation {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final KubernetesClients kubernetesClients;
@@ -35,9 +35,7 @@ final class KeptVolumesCheck implements StepPreparation {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (!isRetiring(position)) {
-            return Optional.empty();
-        }
+
         try {
             KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).source();
@@ -52,17 +50,6 @@ final class KeptVolumesCheck implements StepPreparation {
         } catch (KubernetesException e) {
             return Optional.of(toOutcome(e));
         }
-    }
-
-    private static boolean isRetiring(Position position) {
-        return position.findCurrentStep()
-                        .filter(step -> step instanceof KubernetesStep.PauseOperators
-                                || step instanceof KeepVolumes
-                                || step instanceof KubernetesStep.RetireCluster)
-                        .isPresent()
-                && position.completedSteps(KubernetesStep.DetachCluster.class)
-                        .findAny()
-                        .isPresent();
     }
 
     private static List<KubernetesStep.DatacenterLocation> listKeptDatacenters(ChangePlan plan) {

@@ -15,17 +15,15 @@ import java.util.Optional;
 
 /** Names the new datacenters' Services at the gates that ask clients to move. It delays no step. */
 @Singleton
-final class ServiceBriefer implements StepPrecondition {
+public final class ServiceBriefer implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (position.findClientGate().isPresent()) {
-            position.completedSteps(ApplyCluster.class).forEach(step -> new GateBriefing(
-                            position.direction() == RunState.Direction.FORWARD
-                                    ? List.of(new K8ssandraCluster(new Resource(step.manifest())).describeServices())
-                                    : List.of())
-                    .saveTo(context.notes(), context.step().word(), "services"));
-        }
+        position.completedSteps(ApplyCluster.class).forEach(step -> new GateBriefing(
+                        position.direction() == RunState.Direction.FORWARD
+                                ? List.of(new K8ssandraCluster(new Resource(step.manifest())).describeServices())
+                                : List.of())
+                .saveTo(context.notes(), context.step().word(), "services"));
         return Optional.empty();
     }
 }

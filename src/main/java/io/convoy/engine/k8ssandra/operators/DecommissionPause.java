@@ -9,7 +9,6 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.KubernetesStep.Operator;
 import io.convoy.migration.plan.model.KubernetesStep.PauseOperators;
 import io.convoy.migration.plan.model.KubernetesStep.ResumeOperators;
@@ -27,7 +26,7 @@ import org.jboss.logging.Logger;
  * resumes it whenever the run is held up. That risks no data: it may restart a decommissioned node, but Cassandra then refuses to start.
  */
 @Singleton
-final class DecommissionPause implements HandlerDecorator {
+public final class DecommissionPause implements HandlerDecorator {
 
     private static final Logger LOG = Logger.getLogger(DecommissionPause.class);
     private static final NoteKey<PausedStep> KEY = new NoteKey<>("decommission-pause", PausedStep.class);
@@ -58,10 +57,7 @@ final class DecommissionPause implements HandlerDecorator {
     @Override
     public Outcome advance(Position position, StepContext context, Supplier<Outcome> handler) {
         PausedStep current = new PausedStep(context.step());
-        if (position.currentSteps(CassandraStep.DecommissionNode.class)
-                        .findAny()
-                        .isPresent()
-                && !context.notes().find(KEY).equals(Optional.of(current))) {
+        if (!context.notes().find(KEY).equals(Optional.of(current))) {
             for (Operator operator : listOperators(position)) {
                 tryToPause(operator, context);
                 context.notes().put(KEY, current);

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.DowntimeBound;
 import io.convoy.migration.execution.notes.CancelledDowntime;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -12,10 +13,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.AwaitLastRecords;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -26,7 +24,7 @@ import java.util.function.Function;
 
 /** Keeps the clients of a common gate running while a backlog would keep them stopped for long, and starts them again if one arises after their stop. */
 @Singleton
-public final class BacklogProof implements DowntimeBound {
+public final class BacklogProof implements ClientGateProof, DowntimeBound {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -41,24 +39,9 @@ public final class BacklogProof implements DowntimeBound {
         this.clusterFactory = clusterFactory;
     }
 
-    /** Dead workers are restarted and new topics created first, or the backlog would never end. */
-    @Override
-    public Stage stage() {
-        return Stage.COMPARISON;
-    }
-
     @Override
     public String name() {
         return "ordered-backlog";
-    }
-
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return (gate.action() == ClientGate.Action.STOP || gate.step() instanceof TwoClusterStep.StopService)
-                && ClientRoute.find(position)
-                        .filter(route ->
-                                route.prefix().isPresent() || findWait(position).isPresent())
-                        .isPresent();
     }
 
     @Override
@@ -78,27 +61,6 @@ public final class BacklogProof implements DowntimeBound {
                 records.isCopyExpectedToLag()
                         ? Outcome.waiting(text, POLL_INTERVAL)
                         : new Outcome.Blocked(KafkaCode.BACKLOG_TOO_LARGE, text, POLL_INTERVAL));
-    }
-
-    /** Only the stop is undone, so the downtime must not include the move of a service or the steps of an amendment. */
-    @Override
-    public boolean allowsCancellation(Position position) {
-        List<PlannedStep> steps = position.plan().steps();
-        return ClientDowntime.findAt(steps, position.step())
-                .filter(downtime -> ClientRoute.find(position).isPresent()
-                        && ClientGate.ofUndo(steps.get(downtime.stop())).isPresent()
-                        && steps.subList(downtime.stop(), downtime.start()).stream()
-                                .map(PlannedStep::apply)
-                                .allMatch(BacklogProof::isRepeatable))
-                .isPresent();
-    }
-
-    private static boolean isRepeatable(Step step) {
-        return step instanceof GeneralStep.Gate
-                || step instanceof GeneralStep.Webhook
-                || step instanceof TwoClusterStep.LeaveGroups
-                || step instanceof TwoClusterStep.TranslateGroups
-                || step instanceof AwaitLastRecords;
     }
 
     @Override

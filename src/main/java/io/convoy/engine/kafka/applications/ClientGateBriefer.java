@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Adds the new settings and a connection test to the gates at which all consumers or all producers stop or move. It delays no step. */
 @Singleton
-final class ClientGateBriefer implements StepPrecondition {
+public final class ClientGateBriefer implements StepPrecondition {
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
         boolean asksToLeave = ClientGate.ofStep(position.plan().steps().get(position.step()))

@@ -9,7 +9,6 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.TopicSelection;
@@ -24,7 +23,7 @@ import java.util.Optional;
  * a consumer may write any of them, and its next record would overtake those copies. A group that is up to date waits as long anyway.
  */
 @Singleton
-final class ConsumerOutputCheck implements StepPreparation {
+public final class ConsumerOutputCheck implements StepPreparation {
     private static final NoteKey<AwaitLastRecordsHandler.FirstEnds> KEY =
             new NoteKey<>("kafka/ends-at-consumer-stop", AwaitLastRecordsHandler.FirstEnds.class);
 
@@ -36,22 +35,11 @@ final class ConsumerOutputCheck implements StepPreparation {
         this.reconciler = reconciler;
     }
 
-    /** The destination's identity is checked first. */
-    @Override
-    public Stage stage() {
-        return Stage.FINAL;
-    }
-
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (position.findClientGate().isPresent() && context.notes().find(KEY).isPresent()) {
+        if (position.findClientGate().isPresent()) {
             // After a cancelled downtime, the consumers stop at later offsets.
-            context.notes().remove(KEY);
-        }
-        if (position.direction() == RunState.Direction.BACK
-                || position.currentSteps(TwoClusterStep.TranslateGroups.class)
-                        .noneMatch(step ->
-                                !step.apart().isZero() && step.groupPrefix().isEmpty())) {
+            context.notes().find(KEY).ifPresent(ends -> context.notes().remove(KEY));
             return Optional.empty();
         }
         return position.plan().steps().stream()

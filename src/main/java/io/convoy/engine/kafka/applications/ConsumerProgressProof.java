@@ -3,7 +3,6 @@ package io.convoy.engine.kafka.applications;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import jakarta.inject.Singleton;
@@ -11,7 +10,7 @@ import java.util.Optional;
 
 /** Keeps the producers of a plan without applications in the source while a moved group makes no progress. */
 @Singleton
-final class ConsumerProgressProof implements ClientGateProof {
+public final class ConsumerProgressProof implements ClientGateProof {
     private final ProgressWatcher progress;
 
     ConsumerProgressProof(ProgressWatcher progress) {
@@ -21,14 +20,6 @@ final class ConsumerProgressProof implements ClientGateProof {
     @Override
     public String name() {
         return "progress";
-    }
-
-    /** Clients that are already stopped are not kept waiting. */
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return position.direction() == RunState.Direction.FORWARD
-                && gate.action() != ClientGate.Action.START
-                && CommonCutover.haveConsumersMoved(position);
     }
 
     @Override

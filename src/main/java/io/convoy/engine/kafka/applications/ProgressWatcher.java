@@ -5,17 +5,15 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.guard.DueTimes;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,16 +23,10 @@ import java.util.stream.Stream;
 @Singleton
 public final class ProgressWatcher implements RunWatcher {
 
-    private static final NoteKey<NextProgressReading> KEY =
-            new NoteKey<>("kafka/next-progress-reading", NextProgressReading.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(15);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(15);
     private static final Duration AWAIT_INTERVAL = Duration.ofSeconds(3);
-    private static final Duration INTERVAL_PER_PARTITION = Duration.ofMillis(2);
-    private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofMinutes(1);
 
     private final Function<StepContext, ClusterPair> clusterFactory;
-
-    record NextProgressReading(Instant at) {}
 
     @Inject
     ProgressWatcher(KafkaConnections connections, MirrorMakerReconciler reconciler) {
@@ -46,29 +38,23 @@ public final class ProgressWatcher implements RunWatcher {
     }
 
     @Override
+    public void read(Position position, StepContext context) {
+        CommonCutover.record(position, context);
+        readProgress(ClientRoute.find(position).orElseThrow(), position, context);
+    }
+
+    @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        return ClientRoute.find(position)
-                .filter(route -> position.startedSteps(GeneralStep.RetireNodes.class)
-                        .findAny()
-                        .isEmpty())
-                .flatMap(route -> {
-                    CommonCutover.record(position, context);
-                    if (context.notes()
-                            .find(KEY)
-                            .filter(next -> context.now().isBefore(next.at()))
-                            .isEmpty()) {
-                        read(route, position, context);
-                    }
-                    return CommonCutover.isPlanned(position)
-                            ? CommonRates.warnOfFalls(context, INTERVAL)
-                            : Optional.empty();
-                });
+        CommonCutover.record(position, context);
+        return CommonCutover.isPlanned(position)
+                ? CommonRates.warnOfFalls(context, RECHECK_INTERVAL)
+                : Optional.empty();
     }
 
     /** Reads the clusters, and returns the outcome that holds a step back until the moved clients are seen to work. */
     public Optional<Outcome> checkMovedApplications(Position position, StepContext context) {
         return ClientRoute.find(position).flatMap(route -> {
-            List<ApplicationProgress> moved = read(route, position, context);
+            List<ApplicationProgress> moved = readProgress(route, position, context);
             return raiseStalls(moved, route, context).or(() -> moved.stream()
                     .filter(progress -> progress.judge(context) == Trend.AWAITED)
                     .findFirst()
@@ -80,7 +66,8 @@ public final class ProgressWatcher implements RunWatcher {
 
     /** Like {@link #checkMovedApplications}, but does not wait for a client's first progress. */
     Optional<Outcome> checkForStalls(Position position, StepContext context) {
-        return ClientRoute.find(position).flatMap(route -> raiseStalls(read(route, position, context), route, context));
+        return ClientRoute.find(position)
+                .flatMap(route -> raiseStalls(readProgress(route, position, context), route, context));
     }
 
     /** Objects to stalls, and waits where a gap in the readings may hide one. */
@@ -94,15 +81,14 @@ public final class ProgressWatcher implements RunWatcher {
                                 .filter(progress -> progress.judge(context) == Trend.STALLED)
                                 .map(progress -> progress.toObjection(route.destination()))
                                 .toList(),
-                        INTERVAL)
+                        RECHECK_INTERVAL)
                 .or(() -> moved.stream()
                         .flatMap(progress -> progress.describeOutdated(route.destination(), context).stream())
                         .findFirst()
                         .map(reason -> Outcome.waiting(reason, AWAIT_INTERVAL)));
     }
 
-    private List<ApplicationProgress> read(ClientRoute route, Position position, StepContext context) {
-        context.notes().put(KEY, new NextProgressReading(context.now().plus(INTERVAL_AFTER_FAILURE)));
+    private List<ApplicationProgress> readProgress(ClientRoute route, Position position, StepContext context) {
         ClusterPair clusters = clusterFactory.apply(context);
         observeSource(clusters.readConsumption(route.source()), context);
         ProgressReader reader = new ProgressReader(route, clusters, context);
@@ -122,12 +108,6 @@ public final class ProgressWatcher implements RunWatcher {
         SourcePaces.observe(source, context);
         SourceRates.observe(source, context);
         StandaloneGroups.observe(source.groups(), context.notes());
-        context.notes()
-                .put(
-                        KEY,
-                        new NextProgressReading(context.now()
-                                .plus(INTERVAL)
-                                .plus(INTERVAL_PER_PARTITION.multipliedBy(
-                                        source.logs().size()))));
+        DueTimes.recordReading(ProgressWatcher.class, source.logs().size(), context);
     }
 }

@@ -2,16 +2,12 @@ package io.convoy.engine.kafka.brokers;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.MigrationNodes;
-import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.migration.execution.guard.RunWatcher;
-import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.store.StoredMembers;
-import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import jakarta.inject.Singleton;
-import java.util.Optional;
 
 /** Stores the brokers of a shared cluster before the old ones stop, if the inventory lacks an address of a new one. */
 @Singleton
@@ -24,17 +20,14 @@ public final class BrokerMembersWatcher implements RunWatcher {
     }
 
     @Override
-    public Optional<Outcome> watch(Position position, StepContext context) {
-        if (position.plan().strategy().equals(SharedClusterPlanBuilder.STRATEGY)
-                && position.startedSteps(PointOfNoReturn.class).findAny().isPresent()
-                && MigrationNodes.of(context.cluster()).targetNodes().stream()
-                        .anyMatch(node -> node.address().isEmpty())) {
+    public void read(Position position, StepContext context) {
+        if (MigrationNodes.of(context.cluster()).targetNodes().stream()
+                .anyMatch(node -> node.address().isEmpty())) {
             StoredMembers.save(
                     context.notes(),
                     connections.getCluster(context.cluster()).readLiveBrokers().brokers().stream()
                             .map(broker -> new Endpoint(broker.host(), broker.port()))
                             .toList());
         }
-        return Optional.empty();
     }
 }

@@ -1,6 +1,5 @@
 package io.convoy.engine.kafka.brokers;
 
-import io.convoy.engine.kafka.config.BrokerTemplate;
 import io.convoy.engine.kafka.connection.DestinationInUse;
 import io.convoy.engine.kafka.connection.ForeignCluster;
 import io.convoy.engine.kafka.connection.KafkaConnections;
@@ -16,11 +15,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
-import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.TwoClusterStep.DropTopics;
-import io.convoy.migration.plan.model.TwoClusterStep.FoundCluster;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,38 +50,14 @@ public final class TargetIdentityCheck implements StepPrecondition {
     }
 
     @Override
-    public boolean isMandatory(Position position) {
-        return PlannedTarget.of(position.plan())
-                        .filter(PlannedTarget::isSeparate)
-                        .isPresent()
-                && (position.direction() == Direction.BACK
-                        || position.currentSteps(FoundCluster.class).findAny().isPresent());
-    }
-
-    @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        return PlannedTarget.of(position.plan())
-                .flatMap(target -> position.findCurrentStep().flatMap(step -> {
-                    if (position.direction() == Direction.BACK) {
-                        return isDeletion(step, target) ? checkBeforeDeletion(target, context) : Optional.empty();
-                    }
-                    if (step instanceof ProvisionNodes order
-                            && isTarget(order.software(), order.datacenter(), target)) {
-                        return checkBeforeOrder(target, context);
-                    }
-                    return position.startedSteps(FoundCluster.class).findAny().isPresent()
-                            ? checkClusterId(target, context)
-                            : Optional.empty();
-                }));
-    }
-
-    private static boolean isDeletion(Step step, PlannedTarget target) {
-        return step instanceof DropTopics
-                || (step instanceof RetireNodes retire && isTarget(retire.software(), retire.datacenter(), target));
-    }
-
-    private static boolean isTarget(String software, String datacenter, PlannedTarget target) {
-        return software.equals(BrokerTemplate.SOFTWARE) && datacenter.equals(target.datacenter());
+        PlannedTarget target = PlannedTarget.of(position.plan()).orElseThrow();
+        if (position.direction() == Direction.BACK) {
+            return checkBeforeDeletion(target, context);
+        }
+        return target.isOrderedBy(position.getCurrentStep(Step.class))
+                ? checkBeforeOrder(target, context)
+                : checkClusterId(target, context);
     }
 
     private Optional<Outcome> checkBeforeOrder(PlannedTarget target, StepContext context) {

@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.clients.EarlyProducers;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.leaders.LeaderTrials;
 import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.guard.DueTimes;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
@@ -114,6 +115,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
     ClientWatch observeClients(LeaveClients step, StepContext context) {
         ClientWatch watch = pollClients(step, context, ClientNames.listWaived(context));
         watch.saveTo(context.notes());
+        DueTimes.recordReading(RestingCutoverWatcher.class, 0, context);
         return watch;
     }
 

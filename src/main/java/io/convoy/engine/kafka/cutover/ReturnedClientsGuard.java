@@ -13,9 +13,7 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import io.convoy.migration.plan.model.PlannedBroker;
 import io.convoy.migration.plan.model.Step;
@@ -65,28 +63,17 @@ public class ReturnedClientsGuard implements DeletionGuard {
         this.sampler = sampler;
     }
 
-    /**
-     * Describes the harm that the step could do without this check. The guard applies only to a step that retires old
-     * brokers after their clients have switched to the new ones (the cutover). For any other step, the result is empty.
-     */
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return findCutover(step, position)
-                .map(cutover -> StepObjection.loss(
-                        "clients",
-                        cutover.datacenter(),
-                        "clients that know only the brokers of " + cutover.datacenter()
-                                + " cannot connect after their next restart"));
+    public StepObjection describeRisk(Step step, Position position) {
+        String datacenter = getCutover(position).datacenter();
+        return StepObjection.loss(
+                "clients",
+                datacenter,
+                "clients that know only the brokers of " + datacenter + " cannot connect after their next restart");
     }
 
-    /** Returns the completed cutover of the brokers that a forward step retires. */
-    private static Optional<LeaveClients> findCutover(Step step, Position position) {
-        return step instanceof RetireNodes retirement && position.direction() == Direction.FORWARD
-                ? position.completedSteps(LeaveClients.class)
-                        .filter(cutover -> cutover.brokers().stream().anyMatch(broker -> retirement.nodes().stream()
-                                .anyMatch(node -> node.name().equals(broker.node()))))
-                        .findFirst()
-                : Optional.empty();
+    private static LeaveClients getCutover(Position position) {
+        return position.completedSteps(LeaveClients.class).findFirst().orElseThrow();
     }
 
     /**
@@ -95,7 +82,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
      */
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
-        LeaveClients cutover = findCutover(step, position).orElseThrow();
+        LeaveClients cutover = getCutover(position);
         Optional<Clearance> clearance = context.notes().find(NOTE_KEY);
         if (clearance
                 .filter(last -> last.at().plus(CLEARANCE_VALIDITY).isAfter(context.now()))

@@ -11,7 +11,6 @@ import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
@@ -27,7 +26,7 @@ import org.jboss.logging.Logger;
  * gate only names such clients, so that neither they nor a failed read delay the return of the partitions.
  */
 @Singleton
-final class RollbackClientCheck implements StepPrecondition {
+public final class RollbackClientCheck implements StepPrecondition {
 
     private static final Logger LOG = Logger.getLogger(RollbackClientCheck.class);
 
@@ -44,14 +43,7 @@ final class RollbackClientCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        return position.direction() == RunState.Direction.FORWARD
-                ? Optional.empty()
-                : position.allSteps(LeaveClients.class)
-                        .findFirst()
-                        .flatMap(cutover -> checkRollback(cutover, position, context));
-    }
-
-    private Optional<Outcome> checkRollback(LeaveClients cutover, Position position, StepContext context) {
+        LeaveClients cutover = position.allSteps(LeaveClients.class).findFirst().orElseThrow();
         Optional<RollbackWatch> watch = context.notes().find(RollbackWatch.KEY);
         boolean isAtGate = position.findClientGate().isPresent();
         if (watch.isEmpty()) {

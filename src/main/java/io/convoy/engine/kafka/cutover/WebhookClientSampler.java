@@ -3,14 +3,10 @@ package io.convoy.engine.kafka.cutover;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep.Webhook;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
-import io.convoy.migration.plan.model.PlannedStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,7 +15,7 @@ import java.util.Optional;
  * taken before the webhook restarts any client. If the clients cannot be read, the poll fails without a call.
  */
 @Singleton
-final class WebhookClientSampler implements StepPrecondition {
+public final class WebhookClientSampler implements StepPrecondition {
 
     private final LeaveClientsHandler cutoverHandler;
 
@@ -29,20 +25,13 @@ final class WebhookClientSampler implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        List<PlannedStep> steps = position.plan().steps();
-        int next = position.step() + 1;
-        if (position.direction() == Direction.FORWARD
-                && steps.get(position.step()).apply() instanceof Webhook
-                && next < steps.size()
-                && steps.get(next).apply() instanceof LeaveClients cutover) {
-            // The first sample is stored with the outcome of its poll. Calling the webhook only in the next poll keeps
-            // a crash from losing the sample after the clients have restarted.
-            boolean isFirstSample = ClientWatch.find(context.notes()).isEmpty();
-            cutoverHandler.observeClients(cutover, context);
-            if (isFirstSample) {
-                return Optional.of(Outcome.waiting("The running clients have been recorded", Duration.ZERO));
-            }
-        }
-        return Optional.empty();
+        // The first sample is stored with the outcome of its poll. Calling the webhook only in the next poll keeps
+        // a crash from losing the sample after the clients have restarted.
+        boolean isFirstSample = ClientWatch.find(context.notes()).isEmpty();
+        cutoverHandler.observeClients(
+                position.laterSteps(LeaveClients.class).findFirst().orElseThrow(), context);
+        return isFirstSample
+                ? Optional.of(Outcome.waiting("The running clients have been recorded", Duration.ZERO))
+                : Optional.empty();
     }
 }

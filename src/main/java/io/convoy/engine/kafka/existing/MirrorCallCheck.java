@@ -5,7 +5,6 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.OptionalCall;
 import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
-import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
@@ -23,7 +22,7 @@ import java.util.Optional;
  * {@code DescribeProducers} only if the login may already read a topic there.
  */
 @Singleton
-final class MirrorCallCheck implements StepPrecondition {
+public final class MirrorCallCheck implements StepPrecondition {
     static final String PROBLEM =
             " refuses these calls, without which Convoy cannot tell the copies from clients' records";
     static final String REMEDY = "Ask the destination's owner to allow them, or use kafka-drain-out.";
@@ -41,18 +40,9 @@ final class MirrorCallCheck implements StepPrecondition {
                 .listRefused(List.of(OptionalCall.PRODUCERS, OptionalCall.TRANSACTIONS), topics);
     }
 
-    /** The destination's identity is checked first. */
-    @Override
-    public Stage stage() {
-        return Stage.FINAL;
-    }
-
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (!(position.findCurrentStep().orElse(null) instanceof GeneralStep.ProvisionNodes workers)
-                || !ExistingTarget.isAt(context.cluster(), workers.datacenter())) {
-            return Optional.empty();
-        }
+        GeneralStep.ProvisionNodes workers = position.getCurrentStep(GeneralStep.ProvisionNodes.class);
         List<String> refused = listRefused(
                         connections.getTopicAdminForSide(context, workers.datacenter()),
                         OwnedTopics.load(context.notes()).listUserTopics())

@@ -13,7 +13,6 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.TwoClusterStep.CopyAccess;
 import io.convoy.migration.plan.model.TwoClusterStep.ReadBoth;
 import io.convoy.migration.plan.model.TwoClusterStep.ReadThere;
 import io.convoy.migration.plan.model.TwoClusterStep.StartService;
@@ -42,11 +41,6 @@ public final class AccessProof implements ClientGateProof {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return TwoClusterRun.isAdvancingPast(CopyAccess.class, position);
     }
 
     @Override

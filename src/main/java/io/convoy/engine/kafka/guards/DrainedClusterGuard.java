@@ -55,15 +55,11 @@ public final class DrainedClusterGuard implements DeletionGuard {
         this.teardown = new ClusterTeardownCheck(provisioners);
     }
 
-    /**
-     * Describes the data that the step could lose without this check; empty if the guard does not apply to the step.
-     */
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return TwoClusterRun.of(position.plan())
-                .filter(run -> !run.isMirrored())
-                .flatMap(run -> findDatacenter(step, run))
-                .map(datacenter -> TopicLosses.ofWholeCluster(datacenter, "Every record there that has not been read"));
+    public StepObjection describeRisk(Step step, Position position) {
+        TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
+        return TopicLosses.ofWholeCluster(
+                findDatacenter(step, run).orElseThrow(), "Every record there that has not been read");
     }
 
     @Override

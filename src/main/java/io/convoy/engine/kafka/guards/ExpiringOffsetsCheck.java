@@ -5,15 +5,13 @@ import io.convoy.engine.kafka.connection.OffsetsRetention;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.offsets.IdleMovedGroups;
 import io.convoy.engine.kafka.twoclusters.GroupWaivers;
-import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep;
-import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.provision.ProvisionerSelector;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -24,7 +22,7 @@ import java.util.Optional;
  * renews them only until the run ends, so a job that was safe in the source could lose its position.
  */
 @Singleton
-final class ExpiringOffsetsCheck implements StepPrecondition {
+public final class ExpiringOffsetsCheck implements StepPrecondition {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
@@ -38,17 +36,11 @@ final class ExpiringOffsetsCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        return position.findCurrentStep()
-                .filter(step -> step instanceof GeneralStep.RetireNodes || step instanceof TwoClusterStep.LeaveSource)
-                .flatMap(step -> TwoClusterRun.of(position.plan())
-                        .filter(run -> run.isMirrored() && TwoClusterRun.givesUp(step, run.source()))
-                        // A new cluster inherits the setting. After the proof, the source may have stopped.
-                        .filter(run -> ExistingTarget.isAt(context.cluster(), run.destination())
-                                && !teardown.hasBegun(step, run.source(), context)))
-                .flatMap(run -> checkGroups(run, context));
-    }
-
-    private Optional<Outcome> checkGroups(TwoClusterRun run, StepContext context) {
+        TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
+        // After the proof, the source may have stopped.
+        if (teardown.hasBegun(position.getCurrentStep(Step.class), run.source(), context)) {
+            return Optional.empty();
+        }
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, run.destination());
         long minutes = OffsetsRetention.readMinutes(destination);
         long sourceMinutes = OffsetsRetention.readMinutes(connections.getTopicAdminForSide(context, run.source()));

@@ -47,19 +47,13 @@ public final class ExternalZnodesGuard implements DeletionGuard {
         this.findOriginals = findOriginals;
     }
 
-    /**
-     * Describes the data that the step could lose if this guard were skipped. The result is empty for every step except
-     * {@code CleanMetadata}, which deletes other applications' znodes from the new ensemble.
-     */
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return step instanceof CleanMetadata clean
-                ? Optional.of(StepObjection.loss(
-                        "znodes",
-                        "other-users",
-                        "Every znode of the new ensemble that does not belong to the Kafka cluster at "
-                                + clean.chroot()))
-                : Optional.empty();
+    public StepObjection describeRisk(Step step, Position position) {
+        return StepObjection.loss(
+                "znodes",
+                "other-users",
+                "Every znode of the new ensemble that does not belong to the Kafka cluster at "
+                        + ((CleanMetadata) step).chroot());
     }
 
     @Override

@@ -1,19 +1,15 @@
 package io.convoy.engine.kafka.guards;
 
-import io.convoy.engine.kafka.config.BrokerTemplate;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
-import io.convoy.migration.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.migration.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.migration.plan.model.PlannedBroker;
 import io.convoy.migration.plan.model.PlannedNode;
-import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -22,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Prevents a broker from being stopped, unregistered or deleted while it may hold a topic that ACLs hide from Convoy.
@@ -46,16 +41,10 @@ public final class HiddenTopicsGuard implements DeletionGuard {
         this.clusters = clusters;
     }
 
-    /**
-     * Describes the data that the step could lose without this check. The result is present only if the step deletes
-     * ({@code RetireNodes}) or unregisters ({@code LeaveBrokers}) brokers, and the old and new brokers belong to the
-     * same cluster.
-     */
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return findDatacenter(step, position.plan())
-                .map(datacenter -> StepObjection.loss(
-                        "brokers", datacenter, "Every topic on these brokers that Convoy's login may not describe"));
+    public StepObjection describeRisk(Step step, Position position) {
+        return StepObjection.loss(
+                "brokers", getDatacenter(step), "Every topic on these brokers that Convoy's login may not describe");
     }
 
     /**
@@ -65,7 +54,7 @@ public final class HiddenTopicsGuard implements DeletionGuard {
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         ClusterContents contents = clusters.openShared(context.cluster());
-        String datacenter = findDatacenter(step, position.plan()).orElseThrow();
+        String datacenter = getDatacenter(step);
         Set<Integer> leavingBrokers = listLeavingBrokers(step, contents);
         int expectedBrokers =
                 step instanceof RetireNodes retire ? retire.nodes().size() : leavingBrokers.size();
@@ -73,40 +62,14 @@ public final class HiddenTopicsGuard implements DeletionGuard {
                 HiddenTopics.readVisibility(contents, leavingBrokers, datacenter, context), expectedBrokers, context);
     }
 
-    private static Optional<String> findDatacenter(Step step, ChangePlan plan) {
-        if (step instanceof LeaveBrokers leave) {
-            return Optional.of(leave.datacenter());
-        }
-        return step instanceof RetireNodes retire
-                        && retire.software().equals(BrokerTemplate.SOFTWARE)
-                        && hasBrokers(retire, plan)
-                ? Optional.of(retire.datacenter())
-                : Optional.empty();
-    }
-
-    /**
-     * Returns whether the step deletes a broker that the plan adds to a running cluster or removes from one. It returns
-     * false for dedicated controllers, which hold no topics. It also returns false for migrations to a separate
-     * cluster, which have their own checks.
-     */
-    private static boolean hasBrokers(RetireNodes retire, ChangePlan plan) {
-        Set<String> names = retire.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
-        return plan.steps().stream()
-                .map(PlannedStep::apply)
-                .flatMap(HiddenTopicsGuard::listBrokers)
-                .anyMatch(broker -> names.contains(broker.node()));
-    }
-
-    private static Stream<PlannedBroker> listBrokers(Step step) {
-        if (step instanceof JoinBrokers join) {
-            return join.brokers().stream();
-        }
-        return step instanceof LeaveBrokers leave ? leave.brokers().stream() : Stream.empty();
+    private static String getDatacenter(Step step) {
+        return step instanceof LeaveBrokers leave ? leave.datacenter() : ((RetireNodes) step).datacenter();
     }
 
     private static Set<Integer> listLeavingBrokers(Step step, ClusterContents contents) {
         if (!(step instanceof RetireNodes retire)) {
-            return listBrokers(step).map(PlannedBroker::id).collect(Collectors.toSet());
+            return ((LeaveBrokers) step)
+                    .brokers().stream().map(PlannedBroker::id).collect(Collectors.toSet());
         }
         // Collect the planned broker ids and also the ids now running at the nodes' addresses, because a recreated node
         // may have a different id.

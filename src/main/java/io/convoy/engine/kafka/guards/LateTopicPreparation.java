@@ -14,19 +14,13 @@ import java.util.Optional;
 
 /** Gives the destination new topics and their ACLs while a step waits for groups to read them there. The gate that would do so has passed. */
 @Singleton
-final class LateTopicPreparation implements StepPreparation {
+public final class LateTopicPreparation implements StepPreparation {
     private final TopicsProof topics;
     private final AccessProof access;
 
     LateTopicPreparation(TopicsProof topics, AccessProof access) {
         this.topics = topics;
         this.access = access;
-    }
-
-    /** The destination's identity is checked first. */
-    @Override
-    public Stage stage() {
-        return Stage.FINAL;
     }
 
     static boolean awaitsReaders(Position position) {
@@ -38,11 +32,9 @@ final class LateTopicPreparation implements StepPreparation {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        return awaitsReaders(position)
-                ? unlessWaived(topics, context)
-                        .flatMap(proof -> proof.align(position, context))
-                        .or(() -> unlessWaived(access, context).flatMap(proof -> proof.align(position, context)))
-                : Optional.empty();
+        return unlessWaived(topics, context)
+                .flatMap(proof -> proof.align(position, context))
+                .or(() -> unlessWaived(access, context).flatMap(proof -> proof.align(position, context)));
     }
 
     private static <P extends ClientGateProof> Optional<P> unlessWaived(P proof, StepContext context) {

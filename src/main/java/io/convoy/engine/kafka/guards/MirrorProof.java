@@ -7,11 +7,11 @@ import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
 import io.convoy.engine.kafka.twoclusters.RepeatedCopies;
 import io.convoy.migration.execution.guard.ClientGateProof;
+import io.convoy.migration.execution.guard.DueTimes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.TwoClusterStep.MirrorTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -49,12 +49,6 @@ public final class MirrorProof implements ClientGateProof {
     }
 
     @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return TwoClusterRun.isAdvancingPast(MirrorTopics.class, position)
-                && position.completedSteps().stream().noneMatch(TwoClusterRun::stopsMirror);
-    }
-
-    @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
         // The offsets are read before MirrorMaker is restarted, because a gap is easiest to see until it resumes.
@@ -62,7 +56,7 @@ public final class MirrorProof implements ClientGateProof {
                 run.readMirror(clusters.openSide(context, run.source()), clusters.openSide(context, run.destination()));
         MirrorHistory history = MirrorHistory.observe(reading, false, context);
         RepeatedCopies.plan(history, reading, run.toMirrorRoute(), context);
-        MirrorWatcher.scheduleAfter(reading, context);
+        DueTimes.recordReading(MirrorWatcher.class, reading.logs().size(), context);
         // A cutover by application raises the objections itself, and holds up only the applications of these topics.
         IncompleteCopies incomplete =
                 gate.step() instanceof MoveApplications ? IncompleteCopies.NONE : IncompleteCopies.of(history, context);

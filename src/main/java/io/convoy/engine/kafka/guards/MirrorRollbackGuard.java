@@ -62,17 +62,11 @@ public final class MirrorRollbackGuard implements DeletionGuard {
         this.teardown = new ClusterTeardownCheck(provisioners);
     }
 
-    /**
-     * Describes the data that the step could lose without this check. The result is empty unless the step deletes the
-     * brokers of the cluster to which MirrorMaker copies, or the copies in an existing cluster.
-     */
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return TwoClusterRun.of(position.plan())
-                .filter(run -> run.isMirrored()
-                        && (step instanceof ClearDestination || TwoClusterRun.deletesBrokers(step, run.destination())))
-                .map(run -> TopicLosses.ofWholeCluster(
-                        run.destination(), "Every record there that " + run.source() + " does not have"));
+    public StepObjection describeRisk(Step step, Position position) {
+        TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
+        return TopicLosses.ofWholeCluster(
+                run.destination(), "Every record there that " + run.source() + " does not have");
     }
 
     @Override

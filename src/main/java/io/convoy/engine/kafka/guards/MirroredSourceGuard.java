@@ -17,7 +17,6 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.Step;
@@ -65,21 +64,10 @@ public final class MirroredSourceGuard implements DeletionGuard {
         this.keepMirrorRunning = keepMirrorRunning;
     }
 
-    /**
-     * Describes the data that the step could lose if this guard were skipped; empty if the guard does not apply to the
-     * step.
-     */
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return TwoClusterRun.of(position.plan())
-                .filter(run -> run.isMirrored() && position.direction() == Direction.FORWARD)
-                .map(TwoClusterRun::source)
-                .filter(source -> TwoClusterRun.givesUp(step, source)
-                        || (TwoClusterRun.stopsMirror(step)
-                                && position.completedSteps().stream()
-                                        .noneMatch(done -> TwoClusterRun.givesUp(done, source))))
-                .map(source ->
-                        TopicLosses.ofWholeCluster(source, "Every record there that MirrorMaker has not copied"));
+    public StepObjection describeRisk(Step step, Position position) {
+        TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
+        return TopicLosses.ofWholeCluster(run.source(), "Every record there that MirrorMaker has not copied");
     }
 
     @Override

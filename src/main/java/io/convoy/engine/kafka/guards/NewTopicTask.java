@@ -6,19 +6,15 @@ import io.convoy.engine.kafka.twoclusters.PositionRecorder;
 import io.convoy.engine.kafka.twoclusters.SettingsSync;
 import io.convoy.engine.kafka.twoclusters.TenantTopicAligner;
 import io.convoy.migration.execution.guard.BackgroundTask;
-import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.guard.DueTimes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.TwoClusterStep.CheckExistingCluster;
-import io.convoy.migration.plan.model.TwoClusterStep.FoundCluster;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.MirrorTopics;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.time.Instant;
 
 /**
  * Follows the source's topic settings in every step until the source stops. For an existing destination, it also has new
@@ -27,14 +23,10 @@ import java.time.Instant;
 @Singleton
 public final class NewTopicTask implements BackgroundTask {
 
-    private static final NoteKey<NextCheck> KEY = new NoteKey<>("kafka/next-topic-check", NextCheck.class);
-    private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final Duration BUSY_INTERVAL = Duration.ofSeconds(2);
 
     private final KafkaConnections connections;
     private final MirrorMakerReconciler reconciler;
-
-    record NextCheck(Instant at) {}
 
     public NewTopicTask(KafkaConnections connections, MirrorMakerReconciler reconciler) {
         this.connections = connections;
@@ -42,41 +34,27 @@ public final class NewTopicTask implements BackgroundTask {
     }
 
     @Override
-    public void advance(Position position, StepContext context) {
-        if (position.direction() == Direction.FORWARD
-                && position.startedSteps(MirrorTopics.class).findAny().isPresent()
-                && position.completedSteps(RetireNodes.class).findAny().isEmpty()
-                && context.notes()
-                        .find(KEY)
-                        .filter(next -> context.now().isBefore(next.at()))
-                        .isEmpty()) {
-            position.completedSteps(MakeTopics.class)
-                    .reduce((earlier, later) -> later)
-                    .filter(step -> !TwoClusterRun.hasLeft(step.source(), position, context.notes()))
-                    .ifPresent(step -> follow(step, position, context));
-        }
+    public boolean hasWork(Position position, StepContext context) {
+        return TwoClusterRun.followsSource(position, context.notes());
     }
 
-    private void follow(MakeTopics step, Position position, StepContext context) {
-        context.notes().put(KEY, new NextCheck(context.now().plus(INTERVAL)));
-        String clusterId = connections
-                .getTopicAdminForSide(context, step.destination())
-                .readLiveBrokers()
-                .clusterId();
+    @Override
+    public void advance(Position position, StepContext context) {
+        MakeTopics step = position.completedSteps(MakeTopics.class)
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
         PositionRecorder.record(position, context.notes());
-        boolean isBusy = false;
-        if (position.completedSteps(CheckExistingCluster.class)
-                .anyMatch(planned -> planned.clusterId().equals(clusterId))) {
+        boolean isBusy;
+        if (position.completedSteps(CheckExistingCluster.class).findAny().isPresent()) {
             isBusy = followIntoExisting(step, position, context);
-        } else if (position.completedSteps(FoundCluster.class)
-                .anyMatch(planned -> planned.clusterId().equals(clusterId))) {
+        } else {
             isBusy = reconciler.updateWorkers(context);
             if (position.currentSteps(MakeTopics.class).findAny().isEmpty()) {
                 SettingsSync.followSource(connections, step, context);
             }
         }
         if (isBusy) {
-            context.notes().put(KEY, new NextCheck(context.now().plus(BUSY_INTERVAL)));
+            DueTimes.requestCall(NewTopicTask.class, BUSY_INTERVAL, context);
         }
     }
 

@@ -6,7 +6,6 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.TwoClusterStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,18 +19,6 @@ public final class RepeatedCopyProof implements ClientGateProof {
     @Override
     public String name() {
         return IncompleteCopies.REPETITION_PROOF;
-    }
-
-    /** {@link MirrorProof} may decide on a new copy in the same poll. */
-    @Override
-    public Stage stage() {
-        return Stage.FINAL;
-    }
-
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return TwoClusterRun.isAdvancingPast(TwoClusterStep.MirrorTopics.class, position)
-                && !(gate.step() instanceof TwoClusterStep.MoveApplications);
     }
 
     @Override

@@ -9,18 +9,15 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.GeneralStep;
-import io.convoy.migration.plan.model.TwoClusterStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Looks for {@link SpanningGroups} that have appeared since planning: at the client gates, at the point of no return and at the end. */
+/** Looks for {@link SpanningGroups} that have appeared since planning. */
 @Singleton
-final class SpanningGroupCheck implements StepPrecondition, ClientGateProof {
+public final class SpanningGroupCheck implements StepPrecondition, ClientGateProof {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final KafkaConnections connections;
@@ -34,28 +31,13 @@ final class SpanningGroupCheck implements StepPrecondition, ClientGateProof {
         return "spanning-groups";
     }
 
-    /** Stopped clients must not wait for another team's group. */
-    @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return gate.action() != ClientGate.Action.START
-                && position.direction() == RunState.Direction.FORWARD
-                && position.allSteps(TwoClusterStep.LeaveSource.class).findAny().isPresent();
-    }
-
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
-        return checkGroups(position, context);
+        return check(position, context);
     }
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        return position.findCurrentStep()
-                .filter(step ->
-                        step instanceof GeneralStep.PointOfNoReturn || step instanceof TwoClusterStep.LeaveSource)
-                .flatMap(step -> checkGroups(position, context));
-    }
-
-    private Optional<Outcome> checkGroups(Position position, StepContext context) {
         return SourcePart.of(context.cluster()).flatMap(part -> TwoClusterRun.of(position.plan())
                 .flatMap(run -> StepObjections.raise(
                         KafkaCode.GROUPS_NOT_READY,

@@ -11,7 +11,6 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
@@ -34,10 +33,10 @@ import java.util.Optional;
  * @param mirrorPrefix the topic prefix of MirrorMaker's copies, which may be the empty string; absent if nothing is
  *     copied because consumers read the old cluster to its end instead
  */
-record TwoClusterRun(String source, String destination, Duration quiet, Optional<String> mirrorPrefix) {
+public record TwoClusterRun(String source, String destination, Duration quiet, Optional<String> mirrorPrefix) {
 
     /** Reads the parameters of a two-cluster migration from its plan; returns empty for any other kind of plan. */
-    static Optional<TwoClusterRun> of(ChangePlan plan) {
+    public static Optional<TwoClusterRun> of(ChangePlan plan) {
         return findFirst(plan, MakeTopics.class).flatMap(topics -> findFirst(plan, AwaitQuiet.class)
                 .map(quiet -> new TwoClusterRun(
                         topics.source(),
@@ -54,12 +53,6 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
     static boolean mayDestinationHoldData(ChangePlan plan, RunNotes notes) {
         return DestinationInUse.mayBeRecordedIn(notes)
                 || findFirst(plan, KafkaStep.MeasureOffsets.class).isEmpty();
-    }
-
-    /** Returns whether the run is going forward and has completed a step of this kind. */
-    static boolean isAdvancingPast(Class<? extends TwoClusterStep> kind, Position position) {
-        return position.direction() == Direction.FORWARD
-                && position.completedSteps(kind).findAny().isPresent();
     }
 
     boolean isMirrored() {
@@ -104,24 +97,25 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
         }
     }
 
-    static boolean deletesBrokers(Step step, String datacenter) {
+    public static boolean deletesBrokers(Step step, String datacenter) {
         return step instanceof RetireNodes retire
                 && retire.software().equals(BrokerTemplate.SOFTWARE)
                 && retire.datacenter().equals(datacenter);
     }
 
     /** Returns whether the step ends the use of the cluster, whether it deletes the brokers or leaves them running. */
-    static boolean givesUp(Step step, String datacenter) {
+    public static boolean givesUp(Step step, String datacenter) {
         return deletesBrokers(step, datacenter) || step.equals(new TwoClusterStep.LeaveSource(datacenter));
     }
 
-    /** Returns whether the run no longer follows the source, because its brokers may be stopping or the move has left it. */
-    static boolean hasLeft(String source, Position position, RunNotes notes) {
-        return ClusterTeardownCheck.hasProof(source, notes)
-                || position.completedSteps().stream().anyMatch(step -> givesUp(step, source));
+    /** Returns false once the source's brokers may be stopping, or the move has left them. */
+    static boolean followsSource(Position position, RunNotes notes) {
+        String source = of(position.plan()).orElseThrow().source;
+        return !ClusterTeardownCheck.hasProof(source, notes)
+                && position.completedSteps().stream().noneMatch(step -> givesUp(step, source));
     }
 
-    static boolean stopsMirror(Step step) {
+    public static boolean stopsMirror(Step step) {
         return step instanceof RetireNodes retire && retire.software().equals(MirrorSettings.SOFTWARE);
     }
 

@@ -1,20 +1,14 @@
 package io.convoy.engine.kafka.offsets;
 
-import io.convoy.engine.kafka.connection.ForeignCluster;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveTopicLogs;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.migration.execution.guard.BackgroundTask;
-import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.TwoClusterStep.TranslateGroups;
 import jakarta.inject.Singleton;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,13 +19,8 @@ import java.util.stream.Collectors;
  */
 @Singleton
 public final class LateGroupTask implements BackgroundTask {
-    private static final NoteKey<NextGroupCheck> KEY =
-            new NoteKey<>("kafka/next-late-group-check", NextGroupCheck.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private final KafkaConnections connections;
-
-    record NextGroupCheck(Instant at) {}
 
     public LateGroupTask(KafkaConnections connections) {
         this.connections = connections;
@@ -39,30 +28,11 @@ public final class LateGroupTask implements BackgroundTask {
 
     @Override
     public void advance(Position position, StepContext context) {
-        if (position.direction() == Direction.FORWARD
-                && position.completedSteps(GeneralStep.PointOfNoReturn.class)
-                        .findAny()
-                        .isEmpty()) {
-            position.completedSteps(TranslateGroups.class)
-                    .filter(step -> !step.apart().isZero() && step.groupPrefix().isEmpty() && isDue(context))
-                    .findFirst()
-                    .ifPresent(step ->
-                            moveLateGroups(new MirrorRoute(step.source(), step.destination(), step.prefix()), context));
-        }
-    }
-
-    private static boolean isDue(StepContext context) {
-        return context.notes()
-                .find(KEY)
-                .filter(next -> context.now().isBefore(next.at()))
-                .isEmpty();
-    }
-
-    private void moveLateGroups(MirrorRoute route, StepContext context) {
-        context.notes().put(KEY, new NextGroupCheck(context.now().plus(INTERVAL)));
-        if (ForeignCluster.find(context.notes()).isPresent()) {
-            return;
-        }
+        TranslateGroups step = position.completedSteps(TranslateGroups.class)
+                .filter(TranslateGroups::movesAllGroups)
+                .findFirst()
+                .orElseThrow();
+        MirrorRoute route = new MirrorRoute(step.source(), step.destination(), step.prefix());
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, route.destination());
         Set<String> written = new LiveTopicLogs(destination)
                 .listTopicsWithOtherProducers(destination.readLogSpans().keySet(), route.source());

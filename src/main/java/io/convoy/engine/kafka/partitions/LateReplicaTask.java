@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.BackgroundTask;
+import io.convoy.migration.execution.guard.DueTimes;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepOverride;
@@ -12,7 +13,6 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -31,8 +31,8 @@ public final class LateReplicaTask implements BackgroundTask, RunWatcher {
 
     private static final Logger LOG = Logger.getLogger(LateReplicaTask.class);
     private static final NoteKey<Drain> KEY = new NoteKey<>("kafka/late-replicas", Drain.class);
-    private static final Duration MIN_INTERVAL = Duration.ofSeconds(3);
-    private static final Duration INTERVAL_PER_REPLICA = Duration.ofMillis(1);
+    private static final Drain IDLE = new Drain(Instant.EPOCH, false, Optional.empty());
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
 
     private final KafkaConnections connections;
@@ -41,6 +41,7 @@ public final class LateReplicaTask implements BackgroundTask, RunWatcher {
     /**
      * The state between two polls.
      *
+     * @param nextPoll when a move in progress or a failed call continues
      * @param isMoving whether a move has begun, which must be polled until it has removed its throttle
      * @param obstacle why the replicas cannot be moved
      */
@@ -52,14 +53,31 @@ public final class LateReplicaTask implements BackgroundTask, RunWatcher {
     }
 
     @Override
+    public boolean hasWork(Position position, StepContext context) {
+        Drain drain = loadDrain(context);
+        return findCompletedMove(position, context).isPresent()
+                && !context.now().isBefore(drain.nextPoll())
+                && (drain.isMoving() || !context.windDown().isRequested());
+    }
+
+    @Override
+    public boolean isUrgent(Position position, StepContext context) {
+        return loadDrain(context).isMoving();
+    }
+
+    @Override
     public void advance(Position position, StepContext context) {
-        findCompletedMove(position, context).ifPresent(step -> {
-            Drain drain = context.notes().find(KEY).orElseGet(() -> new Drain(context.now(), false, Optional.empty()));
-            if (!context.now().isBefore(drain.nextPoll())
-                    && (drain.isMoving() || !context.windDown().isRequested())) {
-                context.notes().put(KEY, poll(step, drain.isMoving(), context));
-            }
-        });
+        context.notes()
+                .put(
+                        KEY,
+                        poll(
+                                findCompletedMove(position, context).orElseThrow(),
+                                loadDrain(context).isMoving(),
+                                context));
+    }
+
+    private static Drain loadDrain(StepContext context) {
+        return context.notes().find(KEY).orElse(IDLE);
     }
 
     @Override
@@ -71,10 +89,7 @@ public final class LateReplicaTask implements BackgroundTask, RunWatcher {
 
     /** A move that an operator has overridden is not continued, because it may have been harming the clients. */
     private static Optional<MovePartitions> findCompletedMove(Position position, StepContext context) {
-        if (position.direction() == Direction.BACK
-                || position.startedSteps(RetireNodes.class).findAny().isPresent()) {
-            return Optional.empty();
-        }
+
         return position.plan().steps().subList(0, position.step()).stream()
                 .filter(planned -> planned.apply() instanceof MovePartitions)
                 .reduce((earlier, later) -> later)
@@ -94,10 +109,8 @@ public final class LateReplicaTask implements BackgroundTask, RunWatcher {
                     long total = replicas.values().stream()
                             .mapToLong(Long::longValue)
                             .sum();
-                    return new Drain(
-                            now.plus(MIN_INTERVAL).plus(INTERVAL_PER_REPLICA.multipliedBy(total)),
-                            false,
-                            Optional.empty());
+                    DueTimes.recordReading(LateReplicaTask.class, total, context);
+                    return IDLE;
                 }
             }
             Outcome outcome = moveHandler.moveLatePartitions(step, context.withoutConfirmation());
@@ -106,7 +119,7 @@ public final class LateReplicaTask implements BackgroundTask, RunWatcher {
             }
             return outcome instanceof Outcome.Waiting waiting
                     ? new Drain(now.plus(waiting.checkAgainAfter()), true, Optional.empty())
-                    : new Drain(now.plus(MIN_INTERVAL), false, Optional.empty());
+                    : IDLE;
         } catch (UnreachableKafkaException e) {
             LOG.infof(
                     "New replicas on the old brokers of %s are moved later: %s",
@@ -121,10 +134,10 @@ public final class LateReplicaTask implements BackgroundTask, RunWatcher {
                     KafkaCode.LATE_REPLICAS,
                     "New topics have replicas on the old brokers",
                     List.of(drain.obstacle().get()),
-                    MIN_INTERVAL));
+                    POLL_INTERVAL));
         }
         return drain.isMoving()
-                ? Optional.of(Outcome.waiting("New replicas move off the old brokers", MIN_INTERVAL))
+                ? Optional.of(Outcome.waiting("New replicas move off the old brokers", POLL_INTERVAL))
                 : Optional.empty();
     }
 }

@@ -3,12 +3,10 @@ package io.convoy.engine.kafka.services;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.inventory.model.KafkaService;
-import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.TwoClusterStep.StartService;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -17,7 +15,7 @@ import java.util.Optional;
 
 /** Allows a {@link RegistryTrial} at the point of no return, and holds that step back while one runs. */
 @Singleton
-final class RegistryTrialCheck implements StepPrecondition {
+public final class RegistryTrialCheck implements StepPrecondition {
     private final ServiceCluster.Factory clusters;
 
     @Inject
@@ -31,11 +29,7 @@ final class RegistryTrialCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (position.findCurrentStep()
-                .filter(GeneralStep.PointOfNoReturn.class::isInstance)
-                .isEmpty()) {
-            return Optional.empty();
-        }
+
         List<StartService> starts = position.laterSteps(StartService.class)
                 .filter(step -> step.service().kind() == KafkaService.Kind.SCHEMA_REGISTRY
                         && step.prefix().isPresent())
@@ -50,11 +44,5 @@ final class RegistryTrialCheck implements StepPrecondition {
         return starts.stream()
                 .flatMap(step -> new RegistryTrial(step, context, clusters).check().stream())
                 .findFirst();
-    }
-
-    /** The destination's identity is checked first. */
-    @Override
-    public OrderedCheck.Stage stage() {
-        return OrderedCheck.Stage.FINAL;
     }
 }

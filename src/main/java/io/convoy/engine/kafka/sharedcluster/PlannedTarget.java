@@ -1,8 +1,11 @@
 package io.convoy.engine.kafka.sharedcluster;
 
+import io.convoy.engine.kafka.config.BrokerTemplate;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.TwoClusterStep.FoundCluster;
 import java.util.Optional;
 
@@ -25,5 +28,11 @@ public record PlannedTarget(String datacenter, String clusterId, boolean isSepar
             }
         }
         return Optional.empty();
+    }
+
+    public boolean isOrderedBy(Step step) {
+        return step instanceof ProvisionNodes order
+                && order.software().equals(BrokerTemplate.SOFTWARE)
+                && order.datacenter().equals(datacenter);
     }
 }

@@ -10,7 +10,6 @@ import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep;
 import jakarta.inject.Singleton;
@@ -22,7 +21,7 @@ import java.util.Set;
 
 /** Keeps a drain-out from asking consumers to leave the source while a group has yet to read records that arrived after it was drained, or while more may arrive. */
 @Singleton
-final class LateRecordsCheck implements StepPrecondition {
+public final class LateRecordsCheck implements StepPrecondition {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final KafkaConnections connections;
@@ -33,16 +32,8 @@ final class LateRecordsCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        return position.currentSteps(TwoClusterStep.LeaveGroups.class)
-                .filter(step -> position.direction() == RunState.Direction.FORWARD
-                        && position.completedSteps(TwoClusterStep.DrainTopics.class)
-                                .findAny()
-                                .isPresent())
-                .findFirst()
-                .flatMap(step -> checkGroups(step.datacenter(), context));
-    }
-
-    private Optional<Outcome> checkGroups(String source, StepContext context) {
+        String source =
+                position.getCurrentStep(TwoClusterStep.LeaveGroups.class).datacenter();
         TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context, source);
         List<GroupState> groups = admin.listConsumerGroups();
         if (groups.stream().noneMatch(GroupState::hasMembers)) {

@@ -12,7 +12,6 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
@@ -48,23 +47,15 @@ public final class TopicsProof implements ClientGateProof {
     }
 
     @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return position.direction() == Direction.FORWARD
-                && findLatestStep(position).isPresent();
-    }
-
-    private static Optional<MakeTopics> findLatestStep(Position position) {
-        return position.completedSteps(MakeTopics.class).reduce((earlier, later) -> later);
-    }
-
-    @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         return align(position, context);
     }
 
     /** Makes the next changes, and returns empty once the destination has every topic. */
     public Optional<Outcome> align(Position position, StepContext context) {
-        MakeTopics step = findLatestStep(position).orElseThrow();
+        MakeTopics step = position.completedSteps(MakeTopics.class)
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
         PositionRecorder.record(position, context.notes());
         if (ExistingTarget.isAt(context.cluster(), step.destination())) {
             return new TenantTopicAligner(connections, step, context).followSource();

@@ -14,7 +14,6 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.TwoClusterStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,20 +32,9 @@ public final class WriteGrantReleaser implements StepPreparation {
         this.connections = connections;
     }
 
-    /** The destination's identity is checked first. */
-    @Override
-    public Stage stage() {
-        return Stage.FINAL;
-    }
-
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (position.direction() == RunState.Direction.BACK
-                || position.startedSteps(TwoClusterStep.CopyAccess.class)
-                        .findAny()
-                        .isEmpty()) {
-            return Optional.empty();
-        }
+
         PositionRecorder.record(position, context.notes());
         try {
             release(context);

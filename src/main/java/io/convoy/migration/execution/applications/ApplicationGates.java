@@ -2,6 +2,7 @@ package io.convoy.migration.execution.applications;
 
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ApplicationCatalog;
+import io.convoy.migration.execution.guard.Checks;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.HandlerDecorator;
 import io.convoy.migration.execution.run.Outcome;
@@ -20,21 +21,21 @@ import java.util.function.Supplier;
  * Plans do not store the split, so applications can be declared until the cutover.
  */
 @Singleton
-class ApplicationGates implements HandlerDecorator {
+public class ApplicationGates implements HandlerDecorator {
 
     private final ApplicationCatalog catalog;
     private final List<ApplicationProbe> probes;
-    private final List<ClientGateProof> proofs;
+    private final Checks checks;
     private final ApplicationWebhooks webhooks;
 
     ApplicationGates(
             ApplicationCatalog catalog,
             @All List<ApplicationProbe> probes,
-            @All List<ClientGateProof> proofs,
+            Checks checks,
             ApplicationWebhooks webhooks) {
         this.catalog = catalog;
         this.probes = probes;
-        this.proofs = proofs;
+        this.checks = checks;
         this.webhooks = webhooks;
     }
 
@@ -60,8 +61,7 @@ class ApplicationGates implements HandlerDecorator {
         ClientGate gate = position.findClientGate().orElseThrow();
         boolean isOnlyQuestion = gate.step() instanceof GeneralStep.Gate || gate.step() instanceof GeneralStep.Webhook;
         Optional<Outcome> ownCheck = isOnlyQuestion ? Optional.empty() : Optional.of(handler.get());
-        Supplier<Optional<String>> returnObstacle = () -> proofs.stream()
-                .filter(proof -> proof.appliesTo(gate, position))
+        Supplier<Optional<String>> returnObstacle = () -> checks.list(ClientGateProof.class, position).stream()
                 .flatMap(proof -> proof.findReturnObstacle(position, context).stream())
                 .findFirst();
         return new SplitGatePoll(

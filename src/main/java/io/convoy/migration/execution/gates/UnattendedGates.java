@@ -5,13 +5,13 @@ import io.convoy.common.base.StepId;
 import io.convoy.common.database.DatabaseFailure;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.guard.OutcomeReviewer;
 import io.convoy.migration.execution.guard.WatcherFindings;
 import io.convoy.migration.execution.notes.ClientArrival;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.GeneralStep;
@@ -39,7 +39,7 @@ import org.jboss.logging.Logger;
  * <p>Neither is stored as a confirmation, so each poll decides anew.
  */
 @Singleton
-public class UnattendedGates {
+public class UnattendedGates implements OutcomeReviewer {
 
     private static final Logger LOG = Logger.getLogger(UnattendedGates.class);
     private static final NoteKey<QuietStart> QUIET_START = new NoteKey<>("gates/quiet-start", QuietStart.class);
@@ -58,7 +58,8 @@ public class UnattendedGates {
     }
 
     /** Stores the {@link ClientArrival} for the gate's handler. After a failed read, the gate simply keeps asking. */
-    public void observeClients(Position position, StepContext context) {
+    @Override
+    public void observe(Position position, StepContext context) {
         GateWaits waits = GateWaits.of(context.cluster());
         if (waits.waivesPointOfNoReturn()) {
             findProbe(position)
@@ -71,7 +72,7 @@ public class UnattendedGates {
         }
     }
 
-    /** Returns the poll's final outcome. It is called after the watchers, whose findings it needs. */
+    @Override
     public Outcome review(Outcome outcome, Optional<WatcherFindings> findings, Position position, StepContext context) {
         if (outcome instanceof Outcome.Blocked question && question.condition().hasCode(RunCode.POINT_OF_NO_RETURN)) {
             return findProbe(position)
@@ -189,9 +190,7 @@ public class UnattendedGates {
     }
 
     private Optional<ClientArrivalProbe> findProbe(Position position) {
-        return probes.stream()
-                .filter(probe -> position.direction() == RunState.Direction.FORWARD && probe.appliesTo(position))
-                .findFirst();
+        return probes.stream().filter(probe -> probe.appliesTo(position)).findFirst();
     }
 
     private static <T> T tryRead(StepContext context, Supplier<T> read, T unknown) {

@@ -9,25 +9,14 @@ import java.util.Optional;
 /**
  * A condition that must hold for as long as Convoy asks for clients to be moved, stopped or started. Engines implement
  * it as beans. {@link ClientGates} checks every proof before the gate's handler in every poll, also in a rollback.
+ * A proof for a start should also apply to the stop before it, so that an obstacle is found before the downtime begins.
  */
-public interface ClientGateProof extends OrderedCheck {
+public interface ClientGateProof extends Check {
 
     /**
      * Returns a stable name such as {@code hints}. An operator leaves one out of a run by waiving {@code proof:NAME}.
      */
     String name();
-
-    /**
-     * Returns whether this proof protects the gate. It is called for the gates of every engine and strategy, and does
-     * not read the cluster. A proof for a start should also apply to the stop before it, so that an obstacle is found
-     * before the downtime begins.
-     */
-    boolean appliesTo(ClientGate gate, Position position);
-
-    /** Returns whether this proof also protects {@link ForgottenGates}. It must then cope with a gate that was never reached. */
-    default boolean appliesToForgottenGates() {
-        return false;
-    }
 
     /**
      * Checks the condition on the cluster. A failed read throws an exception, which closes the gate. State that must

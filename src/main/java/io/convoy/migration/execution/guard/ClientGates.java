@@ -17,12 +17,9 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.PollMode;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
-import io.quarkus.arc.All;
-import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +31,6 @@ import org.jboss.logging.Logger;
  * not called, so no question is asked, no webhook is called and a stored answer has no effect. A step that has begun
  * to move Kafka applications one by one winds down instead.
  */
-@Singleton
 public class ClientGates {
 
     private static final Logger LOG = Logger.getLogger(ClientGates.class);
@@ -42,10 +38,10 @@ public class ClientGates {
     private static final String CLOSED = "The gate is closed: ";
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
-    private final List<ClientGateProof> proofs;
+    private final Checks checks;
 
-    public ClientGates(@All List<ClientGateProof> proofs) {
-        this.proofs = OrderedCheck.sort(proofs, ClientGateProof::name);
+    public ClientGates(Checks checks) {
+        this.checks = checks;
     }
 
     /**
@@ -86,12 +82,8 @@ public class ClientGates {
 
     /** Returns the bound of the step's downtime. A restored run has none, because it cannot know where its clients have been. */
     public Optional<DowntimeBound> findBound(Position position, StepContext context) {
-        return proofs.stream()
-                .filter(DowntimeBound.class::isInstance)
-                .map(DowntimeBound.class::cast)
-                .filter(bound -> position.direction() == RunState.Direction.FORWARD
-                        && bound.allowsCancellation(position)
-                        && !RestoredRecord.existsIn(context.notes())
+        return checks.list(DowntimeBound.class, position).stream()
+                .filter(bound -> !RestoredRecord.existsIn(context.notes())
                         && !StepObjections.isOverruled(context, new GateClosure(bound.name(), false).toObjection()))
                 .findFirst();
     }
@@ -136,9 +128,9 @@ public class ClientGates {
 
     private Optional<Outcome> findClosure(
             ClientGate gate, boolean wasOpen, Attempt attempt, Position position, StepContext context) {
-        for (ClientGateProof proof : proofs) {
+        for (ClientGateProof proof : checks.list(ClientGateProof.class, position)) {
             GateClosure closure = new GateClosure(proof.name(), wasOpen);
-            if (proof.appliesTo(gate, position) && !StepObjections.isOverruled(context, closure.toObjection())) {
+            if (!StepObjections.isOverruled(context, closure.toObjection())) {
                 Optional<Outcome> obstacle = checkSafely(proof, gate, position, context);
                 if (obstacle.isPresent()) {
                     boolean wasBlocked = attempt.findGateClosure().equals(Optional.of(closure))

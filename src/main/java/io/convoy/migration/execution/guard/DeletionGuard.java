@@ -15,16 +15,16 @@ import java.util.Optional;
  * must therefore cope with a deletion that is half done. It may rely on the cluster and on the data that the run has
  * stored, but never on an earlier step having completed, because an operator may have marked that step as done by hand.
  */
-public interface DeletionGuard extends OrderedCheck {
+public interface DeletionGuard extends Check {
 
     /**
-     * Describes the worst data loss that the step can cause if this guard is skipped, or returns empty if the guard
-     * does not apply. This method does not read the cluster. If the guard's check cannot succeed, for example because
+     * Describes the worst data loss that the step can cause if this guard is skipped.
+     * This method does not read the cluster. If the guard's check cannot succeed, for example because
      * nodes are dead, an operator can continue only by explicitly accepting this loss.
      *
      * @param step the step, or its undo in a rollback
      */
-    Optional<StepObjection> findRisk(Step step, Position position);
+    StepObjection describeRisk(Step step, Position position);
 
     /**
      * Verifies on the cluster that the step loses no data. A failed read throws an exception and never counts as

@@ -8,7 +8,6 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.Step;
-import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +21,10 @@ import java.util.function.Function;
 @Singleton
 public class DeletionGuards {
 
-    private final List<DeletionGuard> guards;
+    private final Checks checks;
 
-    public DeletionGuards(@All List<DeletionGuard> guards) {
-        this.guards = OrderedCheck.sort(guards);
+    public DeletionGuards(Checks checks) {
+        this.checks = checks;
     }
 
     /**
@@ -35,25 +34,22 @@ public class DeletionGuards {
     public Outcome runIfSafe(Step step, Position position, StepContext context, Function<StepContext, Outcome> action) {
         return check(step, position, context)
                 .orElseGet(() -> DeletionProof.issue(
-                        subject -> guards.stream()
-                                .anyMatch(
-                                        guard -> guard.findRisk(step, position).isPresent()
-                                                && guard.covers(subject, step, position)),
+                        subject -> checks.list(DeletionGuard.class, position).stream()
+                                .anyMatch(guard -> guard.covers(subject, step, position)),
                         proof -> action.apply(context.withProof(proof))));
     }
 
     /** Returns the outcome of the first guard that blocks the step, or empty if the step may proceed. */
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
-        boolean isGuarded = false;
+        List<DeletionGuard> guards = checks.list(DeletionGuard.class, position);
         for (DeletionGuard guard : guards) {
-            Optional<StepObjection> risk = guard.findRisk(step, position);
-            isGuarded |= risk.isPresent();
-            if (risk.isEmpty() || isAccepted(risk.get(), context.notes())) {
+            StepObjection risk = guard.describeRisk(step, position);
+            if (isAccepted(risk, context.notes())) {
                 continue;
             }
             // Store the worst possible loss before the check. If the check throws or has no result yet, an operator
             // must accept this loss to override the step.
-            saveVerdict(position, context, List.of(risk.get()));
+            saveVerdict(position, context, List.of(risk));
             Optional<Outcome> blockingOutcome = guard.check(step, position, context);
             if (blockingOutcome.isPresent()) {
                 List<StepObjection> losses = StepObjections.listIn(blockingOutcome.get()).stream()
@@ -65,7 +61,7 @@ public class DeletionGuards {
                 return blockingOutcome;
             }
         }
-        if (isGuarded) {
+        if (!guards.isEmpty()) {
             saveVerdict(position, context, List.of());
         }
         return Optional.empty();
@@ -78,7 +74,8 @@ public class DeletionGuards {
     public List<StepObjection> listUnacceptedLosses(Step step, Position position, RunNotes notes) {
         return notes.find(GuardVerdict.noteKey(position))
                 .map(verdict -> verdict.losses().stream())
-                .orElseGet(() -> guards.stream().flatMap(guard -> guard.findRisk(step, position).stream()))
+                .orElseGet(() -> checks.list(DeletionGuard.class, position).stream()
+                        .map(guard -> guard.describeRisk(step, position)))
                 .filter(loss -> !isAccepted(loss, notes))
                 .toList();
     }

@@ -6,11 +6,11 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import java.util.Optional;
 
-/** The proof of a stop gate that also limits the downtime behind that gate. It is asked only going forward. */
-public interface DowntimeBound extends ClientGateProof {
+/** Limits a downtime. Its row selects the steps at which the plan allows Convoy to cancel it. */
+public interface DowntimeBound extends Check {
 
-    /** Returns whether the plan allows Convoy to cancel the downtime to which the step belongs. */
-    boolean allowsCancellation(Position position);
+    /** Returns the name of the stop gate's proof, whose waiver also lifts the bound. */
+    String name();
 
     /** Returns whether clients have begun to stop because the current gate has asked them to. */
     boolean areClientsStopping(ClientGate gate, StepContext context);

@@ -7,7 +7,6 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
-import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +20,14 @@ import java.util.stream.IntStream;
 @Singleton
 final class ForgottenGates {
 
-    private final List<ClientGateProof> proofs;
+    private final Checks checks;
 
-    ForgottenGates(@All List<ClientGateProof> proofs) {
-        this.proofs = OrderedCheck.sort(
-                proofs.stream().filter(ClientGateProof::appliesToForgottenGates).toList(), ClientGateProof::name);
+    ForgottenGates(Checks checks) {
+        this.checks = checks;
     }
 
     /** A proof at one gate. */
-    private record Check(ClientGateProof proof, ClientGate gate, Position position) {}
+    private record GateCheck(ClientGateProof proof, ClientGate gate, Position position) {}
 
     boolean haveProofs(Position position) {
         return !listChecks(position).isEmpty();
@@ -37,7 +35,7 @@ final class ForgottenGates {
 
     /** Returns empty if the clients may return. */
     Optional<Outcome> check(Position position, StepContext context) {
-        for (Check check : listChecks(position)) {
+        for (GateCheck check : listChecks(position)) {
             GateClosure closure = new GateClosure(check.proof.name(), false);
             if (!StepObjections.isOverruled(context, closure.toObjection())) {
                 Optional<Outcome> obstacle = ClientGates.checkSafely(check.proof, check.gate, check.position, context);
@@ -49,14 +47,15 @@ final class ForgottenGates {
         return Optional.empty();
     }
 
-    private List<Check> listChecks(Position position) {
+    private List<GateCheck> listChecks(Position position) {
         return IntStream.range(position.step() + 1, position.plan().steps().size())
                 .mapToObj(index -> new Position(position.plan(), index, position.direction()))
                 .flatMap(later -> later.findClientGate().stream()
                         .filter(gate -> gate.action() != ClientGate.Action.STOP)
-                        .flatMap(gate -> proofs.stream()
-                                .filter(proof -> proof.appliesTo(gate, later))
-                                .map(proof -> new Check(proof, gate, later))))
+                        .flatMap(gate -> checks.listEntries(ClientGateProof.class, later).stream()
+                                .filter(entry -> entry.has(CheckRow.Option.ALSO_AT_FORGOTTEN_GATES))
+                                .map(Checks.Entry::check)
+                                .map(proof -> new GateCheck(proof, gate, later))))
                 .toList();
     }
 

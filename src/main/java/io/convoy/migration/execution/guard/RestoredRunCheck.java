@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Compares a restored run with its cluster before it executes or undoes a step. Its stage puts it before the other
+ * Compares a restored run with its cluster before it executes or undoes a step. Its row puts it before the other
  * preconditions, some of which change the cluster.
  */
 @Singleton
@@ -48,16 +48,6 @@ public final class RestoredRunCheck implements StepPrecondition {
         this.probes = probes;
         this.leaseProbes = leaseProbes;
         this.gates = gates;
-    }
-
-    @Override
-    public Stage stage() {
-        return Stage.RECORD;
-    }
-
-    @Override
-    public boolean isMandatory(Position position) {
-        return true;
     }
 
     @Override

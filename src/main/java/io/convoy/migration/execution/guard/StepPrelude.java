@@ -9,16 +9,11 @@ import java.util.Optional;
  * What the runner calls in every poll of a step, before the deletion guards and the handler. Both kinds share one order,
  * because a preparation may remove what a precondition would object to, such as a lost node.
  */
-public sealed interface StepPrelude extends OrderedCheck permits StepPrecondition, StepPreparation {
+public sealed interface StepPrelude extends Check permits StepPrecondition, StepPreparation {
 
     /**
      * Returns the outcome that takes the place of the handler's, usually a waiting one, or empty if the step may
      * proceed.
      */
     Optional<Outcome> check(Position position, StepContext context);
-
-    /** Returns whether {@link #check} is called even for a step that was marked as done by hand. */
-    default boolean isMandatory(Position position) {
-        return false;
-    }
 }

@@ -51,6 +51,11 @@ public record Position(ChangePlan plan, int step, Direction direction) {
         return direction.selectStep(plan.steps().get(step));
     }
 
+    /** Returns the current step, or its undo during a rollback, to a check whose row selects only steps of this type. */
+    public <S extends Step> S getCurrentStep(Class<S> type) {
+        return type.cast(findCurrentStep().orElseThrow());
+    }
+
     /** Returns the client gate that the current step, or its undo during a rollback, is. */
     public Optional<ClientGate> findClientGate() {
         return direction.selectClientGate(plan.steps().get(step));

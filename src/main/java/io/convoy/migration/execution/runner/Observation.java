@@ -44,6 +44,7 @@ public record Observation(Run run, Position position, JsonNotes notes) {
 
     StepContext toContext(Cluster cluster, Instant now) {
         StepId step = position.plan().steps().get(position.step()).id();
-        return new StepContext(run.id(), step, position.direction(), cluster, 1, now, now, Optional.empty(), notes);
+        return new StepContext(run.id(), step, position.direction(), cluster, 1, now, now, Optional.empty(), notes)
+                .withNewCache();
     }
 }

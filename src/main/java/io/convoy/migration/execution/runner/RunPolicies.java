@@ -2,6 +2,7 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
+import io.convoy.migration.execution.guard.Checks;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Interruption;
@@ -30,7 +31,7 @@ public class RunPolicies {
 
     private final Instance<StartPermission> permissions;
     private final Instance<SuccessListener> successListeners;
-    private final Instance<ClientGateProof> gateProofs;
+    private final Checks checks;
     private final AdmissionLocks admissionLocks;
     private final AuditLog audit;
     private final ExecutionSettings settings;
@@ -39,14 +40,14 @@ public class RunPolicies {
     RunPolicies(
             Instance<StartPermission> permissions,
             Instance<SuccessListener> successListeners,
-            Instance<ClientGateProof> gateProofs,
+            Checks checks,
             AdmissionLocks admissionLocks,
             AuditLog audit,
             ExecutionSettings settings,
             DriftStore driftStore) {
         this.permissions = permissions;
         this.successListeners = successListeners;
-        this.gateProofs = gateProofs;
+        this.checks = checks;
         this.admissionLocks = admissionLocks;
         this.audit = audit;
         this.settings = settings;
@@ -84,9 +85,7 @@ public class RunPolicies {
 
     /** Returns whether the run is at a client gate that depends on proofs. */
     boolean isAtGateWithProofs(Position position) {
-        return position.findClientGate()
-                .filter(gate -> gateProofs.stream().anyMatch(proof -> proof.appliesTo(gate, position)))
-                .isPresent();
+        return !checks.list(ClientGateProof.class, position).isEmpty();
     }
 
     void announceSuccess(Run run, ChangePlan plan) {

@@ -6,11 +6,12 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
-import io.convoy.migration.execution.gates.UnattendedGates;
+import io.convoy.migration.execution.guard.CheckRow;
+import io.convoy.migration.execution.guard.Checks;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
-import io.convoy.migration.execution.guard.OrderedCheck;
+import io.convoy.migration.execution.guard.OutcomeReviewer;
 import io.convoy.migration.execution.guard.RestoredRunCheck;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.guard.StepPrelude;
@@ -27,7 +28,6 @@ import io.convoy.migration.execution.run.StaleEpochException;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.store.RunLogLine;
 import io.convoy.migration.execution.triggers.FiredTrigger;
-import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,7 +45,7 @@ import org.jboss.logging.MDC;
  * <ol>
  * <li>One transaction applies any pending operator request or hold, finds the current step and stores the attempt. It
  * increments the run's epoch, an optimistic-locking version.
- * <li>Outside any transaction, the checks against data loss and the proofs of a client gate run, and the step's handler is called.
+ * <li>Outside any transaction, the step's {@link Checks} and its handler are called.
  * <li>A second transaction stores the outcome, the run's new state, the audit entry and the time of the next poll.
  * </ol>
  *
@@ -63,13 +63,10 @@ public class Runner {
 
     private final RunLedger ledger;
     private final StepHandlerRegistry handlers;
-    private final List<StepPrelude> preludes;
+    private final Checks checks;
     private final RestoredRunCheck restoredRuns;
     private final ClientGates gates;
-    private final UnattendedGates unattendedGates;
-    private final List<HandlerDecorator> decorators;
     private final DeletionGuards guards;
-    private final RunWatchers watchers;
     private final StreamSupervisor streams;
     private final InventoryStore inventory;
     private final StepLog stepLog = new StepLog();
@@ -81,25 +78,17 @@ public class Runner {
     public Runner(
             RunLedger ledger,
             StepHandlerRegistry handlers,
-            @All List<StepPrelude> preludes,
-            ClientGates gates,
-            UnattendedGates unattendedGates,
-            @All List<HandlerDecorator> decorators,
-            DeletionGuards guards,
-            RunWatchers watchers,
+            Checks checks,
             StreamSupervisor streams,
             InventoryStore inventory,
             RestoredRunCheck restoredRuns,
             Clock clock) {
         this.ledger = ledger;
         this.handlers = handlers;
-        this.preludes = OrderedCheck.sort(preludes);
+        this.checks = checks;
         this.restoredRuns = restoredRuns;
-        this.gates = gates;
-        this.unattendedGates = unattendedGates;
-        this.decorators = decorators;
-        this.guards = guards;
-        this.watchers = watchers;
+        this.gates = new ClientGates(checks);
+        this.guards = new DeletionGuards(checks);
         this.streams = streams;
         this.inventory = inventory;
         this.clock = clock;
@@ -135,7 +124,7 @@ public class Runner {
         streams.observe(position, context);
         return RestoredRecord.awaitsComparison(context.notes())
                 ? Optional.of(restoredRuns.listSettingsToReset(position, context))
-                : watchers.observe(position, context);
+                : RunWatchers.observe(checks, position, context);
     }
 
     /** Calls the handler and settles its outcome. Everything that is logged meanwhile carries the ids in JSON logs. */
@@ -189,8 +178,11 @@ public class Runner {
                             .filter(DowntimeCancellation::isReturning)
                             .map(found -> returnClients(found, gatedContext))
                             .orElseGet(() -> checkAndAdvance(claimedStep, position, gatedContext)));
-            Optional<WatcherFindings> findings = watchers.watch(position, context);
-            return new PollResult(unattendedGates.review(outcome, findings, position, context), findings);
+            Optional<WatcherFindings> findings = RunWatchers.watch(checks, position, context);
+            for (OutcomeReviewer reviewer : checks.list(OutcomeReviewer.class, position)) {
+                outcome = reviewer.review(outcome, findings, position, context);
+            }
+            return new PollResult(outcome, findings);
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
                 throw e;
@@ -230,8 +222,9 @@ public class Runner {
     }
 
     private Outcome checkAndAdvance(ClaimedStep claimedStep, Position position, StepContext context) {
-        return preludes.stream()
-                .filter(prelude -> claimedStep.override().isEmpty() || prelude.isMandatory(position))
+        return checks.listEntries(StepPrelude.class, position).stream()
+                .filter(entry -> claimedStep.override().isEmpty() || entry.has(CheckRow.Option.DESPITE_OVERRIDE))
+                .map(Checks.Entry::check)
                 .filter(prelude -> !(prelude instanceof StepPreparation
                         && context.windDown().isOnlyWatching()))
                 .flatMap(prelude -> prelude.check(position, context).stream())
@@ -245,7 +238,7 @@ public class Runner {
     }
 
     private Outcome advanceStep(ClaimedStep claimedStep, Position position, StepContext context) {
-        unattendedGates.observeClients(position, context);
+        checks.list(OutcomeReviewer.class, position).forEach(reviewer -> reviewer.observe(position, context));
         return claimedStep
                 .override()
                 .map(override -> applyOverride(override, claimedStep))
@@ -256,7 +249,9 @@ public class Runner {
 
     private Supplier<Outcome> decorate(Position position, StepContext context, Supplier<Outcome> handler) {
         Supplier<Outcome> call = handler;
-        for (HandlerDecorator decorator : decorators) {
+        List<HandlerDecorator> decorators = checks.list(HandlerDecorator.class, position);
+        for (int index = decorators.size() - 1; index >= 0; index--) {
+            HandlerDecorator decorator = decorators.get(index);
             Supplier<Outcome> inner = call;
             call = () -> decorator.advance(position, context, inner);
         }

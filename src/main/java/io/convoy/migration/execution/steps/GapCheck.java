@@ -1,13 +1,13 @@
 package io.convoy.migration.execution.steps;
 
-import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.Step;
+import java.util.Comparator;
 import java.util.List;
 
 /** What a kind of step must check or record before a gap, beyond the nodes' own reports of their streams. */
-public interface GapCheck extends OrderedCheck {
+public interface GapCheck {
 
     /**
      * Returns false if the step is of this check's kind, and may stream before its handler is called again. Otherwise it
@@ -15,8 +15,14 @@ public interface GapCheck extends OrderedCheck {
      */
     boolean prepareGap(Step step, StepContext context);
 
+    /** Returns true for a check that may record a gap only after all others have agreed to it. */
+    default boolean isLast() {
+        return false;
+    }
+
     static boolean prepareAll(List<GapCheck> checks, Position position, StepContext context) {
-        return position.findCurrentStep().stream().allMatch(step -> OrderedCheck.sort(checks).stream()
+        return position.findCurrentStep().stream().allMatch(step -> checks.stream()
+                .sorted(Comparator.comparing(GapCheck::isLast))
                 .allMatch(check -> check.prepareGap(step, context)));
     }
 }

@@ -4,10 +4,7 @@ import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
-import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.PlanOutline;
-import io.convoy.migration.plan.model.StepTrait;
 import io.convoy.migration.schema.freeze.SchemaFreezes;
 import io.convoy.migration.schema.freeze.StreamActivity;
 import jakarta.inject.Singleton;
@@ -19,7 +16,7 @@ import java.util.Optional;
  * copy, its replicas may have clients, who would read the rows of a truncated table again.
  */
 @Singleton
-final class InterruptedCopyPrecondition implements StepPrecondition {
+public final class InterruptedCopyPrecondition implements StepPrecondition {
     /** The wait is short, because the rollback has yet to return the clients. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
 
@@ -31,8 +28,7 @@ final class InterruptedCopyPrecondition implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (!undoesLaterFreeze(position)
-                || context.now().isAfter(context.attemptStarted().plus(LONGEST_WAIT))
+        if (context.now().isAfter(context.attemptStarted().plus(LONGEST_WAIT))
                 || freezes.find(context.cluster().name()).isEmpty()) {
             return Optional.empty();
         }
@@ -43,12 +39,5 @@ final class InterruptedCopyPrecondition implements StepPrecondition {
                         FreezeSchemaHandler.POLL_INTERVAL,
                         true))
                 : Optional.empty();
-    }
-
-    private static boolean undoesLaterFreeze(Position position) {
-        PlanOutline outline = position.plan().outline();
-        return position.direction() == RunState.Direction.BACK
-                && outline.traitsAt(position.step()).has(StepTrait.Flag.FREEZES_SCHEMA)
-                && outline.hasBefore(StepTrait.Flag.RELEASES_SCHEMA, position.step());
     }
 }

@@ -1,6 +1,5 @@
 package io.convoy.migration.execution.steps;
 
-import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.guard.StepPreparation;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -14,17 +13,12 @@ import java.util.Optional;
  * ones by the same rules, from what was stored before this poll.
  */
 @Singleton
-class OpenPermitsPrecondition implements StepPreparation {
+public class OpenPermitsPrecondition implements StepPreparation {
 
     private final FreezeGaps gaps;
 
     OpenPermitsPrecondition(FreezeGaps gaps) {
         this.gaps = gaps;
-    }
-
-    @Override
-    public OrderedCheck.Stage stage() {
-        return OrderedCheck.Stage.FREEZE;
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * and the checks have seen their changes.
  */
 @Singleton
-class RemovalStarts implements HandlerDecorator {
+public class RemovalStarts implements HandlerDecorator {
 
     private static final NoteKey<RemovalStart> KEY = new NoteKey<>("removal-start", RemovalStart.class);
 
@@ -29,7 +29,7 @@ class RemovalStarts implements HandlerDecorator {
 
     @Override
     public Outcome advance(Position position, StepContext context, Supplier<Outcome> handler) {
-        if (!SchemaWindows.isAtRemoval(position) || hasStarted(position, context.notes())) {
+        if (hasStarted(position, context.notes())) {
             return handler.get();
         }
         context.notes().put(keyOf(position), new RemovalStart(context.now()));

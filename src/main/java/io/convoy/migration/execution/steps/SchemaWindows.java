@@ -16,7 +16,7 @@ import java.util.Optional;
  * streamed to a new datacenter, and while a datacenter is being removed. The periods are not part of the plan, so this also works for
  * plans of older Convoy releases and after an operator has skipped a step.
  */
-final class SchemaWindows {
+public final class SchemaWindows {
 
     private static final String SYSTEM_AUTH = "system_auth";
 
@@ -26,7 +26,7 @@ final class SchemaWindows {
      * Returns whether the run is going forwards and is between the step that freezes the schema and the step that
      * releases it.
      */
-    static boolean reliesOnFreeze(Position position) {
+    public static boolean reliesOnFreeze(Position position) {
         return position.direction() == Direction.FORWARD
                 && position.plan().outline().isFrozenBefore(position.step())
                 && !position.plan().outline().traitsAt(position.step()).has(Flag.RELEASES_SCHEMA);
@@ -75,7 +75,7 @@ final class SchemaWindows {
      * <p>Cassandra writes roles and permissions at EACH_QUORUM, and CREATE TABLE and DROP TABLE cause such writes too.
      * They fail while system_auth names a datacenter without live nodes.
      */
-    static boolean hasDatacenterBegunToLeave(Position position) {
+    public static boolean hasDatacenterBegunToLeave(Position position) {
         boolean isForward = position.direction() == Direction.FORWARD;
         boolean isLeaving = false;
         for (Step step : isForward ? position.completedSteps() : position.undoneSteps()) {
@@ -84,7 +84,7 @@ final class SchemaWindows {
         return isLeaving;
     }
 
-    static boolean isAtRemoval(Position position) {
+    public static boolean isAtRemoval(Position position) {
         return position.findCurrentStep()
                 .filter(step -> removesNodes(step, position.direction() == Direction.FORWARD))
                 .isPresent();

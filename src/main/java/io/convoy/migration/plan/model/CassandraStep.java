@@ -43,6 +43,7 @@ public sealed interface CassandraStep extends Step {
     }
 
     /** Sets a keyspace's replication and waits until all nodes agree on the schema. */
+    @DestroysData
     record SetReplication(String keyspace, Replication replication) implements CassandraStep {
         @Override
         public StepTraits traits() {
@@ -175,6 +176,7 @@ public sealed interface CassandraStep extends Step {
     }
 
     /** Removes all nodes of the datacenter from the ring, one at a time, once no keyspace needs them. */
+    @DestroysData
     record LeaveDatacenter(String datacenter) implements CassandraStep {
         @Override
         public StepTraits traits() {
@@ -569,6 +571,7 @@ public sealed interface CassandraStep extends Step {
      * @param force whether the node leaves even if a keyspace then has fewer nodes than its replication factor
      * @param hostId the node's Cassandra host ID, which identifies it if its address can change, as a pod's does
      */
+    @DestroysData
     record DecommissionNode(String address, String datacenter, boolean force, Optional<String> hostId)
             implements CassandraStep {
         public DecommissionNode(String address, String datacenter, boolean force) {

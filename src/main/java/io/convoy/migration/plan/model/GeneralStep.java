@@ -160,6 +160,7 @@ public sealed interface GeneralStep extends Step {
      * @param ports the ports on which the nodes listen, by name, or empty to derive them from the inventory's endpoints
      * @param keepData if present, the nodes are only stopped, and aftercare deletes them after this time
      */
+    @DestroysData
     record RetireNodes(
             String datacenter,
             String software,

@@ -253,6 +253,7 @@ public sealed interface KafkaStep extends Step {
      * @param others the {@code host:port} endpoints of the original ensemble
      * @param chroot the cluster's path, or {@code /} if it has none
      */
+    @DestroysData
     record CleanMetadata(List<PlannedServer> servers, List<String> others, String chroot) implements KafkaStep {
         public CleanMetadata {
             servers = List.copyOf(servers);

@@ -253,6 +253,7 @@ public sealed interface KubernetesStep extends Step {
      * @param locations its datacenters; empty in plans made by earlier Convoy releases, in which case they are in the
      *     K8ssandraCluster's namespace
      */
+    @DestroysData
     record DeleteCluster(String name, Optional<List<DatacenterLocation>> locations) implements KubernetesStep {
         public DeleteCluster {
             locations = locations.map(List::copyOf);
@@ -303,6 +304,7 @@ public sealed interface KubernetesStep extends Step {
      * @param locations the CassandraDatacenters, which are also marked for deletion; empty in plans made by earlier
      *     Convoy releases
      */
+    @DestroysData
     record RetireCluster(
             String name,
             String version,
@@ -329,6 +331,7 @@ public sealed interface KubernetesStep extends Step {
      * @param locations all datacenters of the cluster; empty in plans made by earlier Convoy releases
      * @param keepData if present, the volumes stay, and aftercare deletes them after this time
      */
+    @DestroysData
     record ClearCluster(
             String name,
             List<String> datacenters,

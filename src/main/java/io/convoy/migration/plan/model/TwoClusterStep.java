@@ -58,6 +58,7 @@ public sealed interface TwoClusterStep extends Step {
     }
 
     /** Deletes from an existing cluster the topics, by their ids, and the ACLs that this run has created there. */
+    @DestroysData
     record ClearDestination(String datacenter) implements TwoClusterStep {
         @Override
         public StepTraits traits() {
@@ -134,6 +135,7 @@ public sealed interface TwoClusterStep extends Step {
      * Deletes from the destination cluster the topics that also exist in the source cluster, provided that they hold no
      * unread records in the destination.
      */
+    @DestroysData
     record DropTopics(String source, String destination) implements TwoClusterStep {
         @Override
         public StepTraits traits() {
@@ -249,6 +251,11 @@ public sealed interface TwoClusterStep extends Step {
         @Override
         public StepTraits traits() {
             return StepTraits.NONE;
+        }
+
+        /** Returns false for a trial, and for the step that moves only a service's groups. */
+        public boolean movesAllGroups() {
+            return !apart.isZero() && groupPrefix.isEmpty();
         }
     }
 

@@ -12,6 +12,7 @@ import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -245,18 +246,18 @@ class LossLogTest {
         Instant now = START.plus(Duration.ofMinutes(minute));
         int cutover =
                 PLAN.steps().stream().map(step -> step.id().word()).toList().indexOf("cutover");
-        new LossWatcher(connections)
-                .watch(
-                        new Position(PLAN, cutover, Direction.FORWARD),
-                        new StepContext(
-                                StepDriver.RUN,
-                                StepDriver.STEP,
-                                Direction.FORWARD,
-                                CLUSTER,
-                                1,
-                                now,
-                                now,
-                                Optional.empty(),
-                                notes));
+        TestChecks.poll(
+                new LossWatcher(connections),
+                new Position(PLAN, cutover, Direction.FORWARD),
+                new StepContext(
+                        StepDriver.RUN,
+                        StepDriver.STEP,
+                        Direction.FORWARD,
+                        CLUSTER,
+                        1,
+                        now,
+                        now,
+                        Optional.empty(),
+                        notes));
     }
 }

@@ -7,12 +7,17 @@ import static io.convoy.engine.cassandra.clients.FakeClients.objectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.DurationText;
+import io.convoy.migration.execution.checks.TestChecks;
+import io.convoy.migration.execution.guard.Checks;
+import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
+import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.CheckEmptyDatacenter;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +33,7 @@ class EmptyDatacenterTest {
     private final FakeClients cluster = new FakeClients();
     private final CheckEmptyDatacenterHandler handler =
             new CheckEmptyDatacenterHandler(cluster, Duration.ofSeconds(70));
-    private final RunWatchers watchers = new RunWatchers(List.of(new EmptyDatacenterWatcher(cluster)));
+    private final Checks watchers = TestChecks.of(new EmptyDatacenterWatcher(cluster));
 
     @Test
     void driversWithALocalDatacenterCauseNoWait() {
@@ -176,11 +181,14 @@ class EmptyDatacenterTest {
 
     @Test
     void aFailingWatcherDoesNotCostTheStepsOutcome() {
-        RunWatchers failing = new RunWatchers(List.of((position, context) -> {
-            throw new IllegalStateException("broken");
-        }));
+        Checks failing = TestChecks.of(new RunWatcher() {
+            @Override
+            public void read(Position position, StepContext context) {
+                throw new IllegalStateException("broken");
+            }
+        });
 
-        assertThat(failing.watch(cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0))
+        assertThat(RunWatchers.watch(failing, cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0))
                         .orElseThrow()
                         .addTo(REBUILDING))
                 .isEqualTo(REBUILDING);
@@ -191,7 +199,7 @@ class EmptyDatacenterTest {
     }
 
     private Outcome watch(String step, long afterSeconds) {
-        return watchers.watch(cluster.positionOf(step), cluster.contextAfter(afterSeconds))
+        return RunWatchers.watch(watchers, cluster.positionOf(step), cluster.contextAfter(afterSeconds))
                 .orElseThrow()
                 .addTo(REBUILDING);
     }

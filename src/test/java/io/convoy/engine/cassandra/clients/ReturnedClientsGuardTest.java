@@ -8,6 +8,8 @@ import static io.convoy.engine.cassandra.clients.FakeClients.objectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.cassandra.model.TestClusters;
+import io.convoy.migration.execution.checks.TestChecks;
+import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
@@ -16,7 +18,6 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.CassandraStep.ProveNoClients;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -154,7 +155,8 @@ class ReturnedClientsGuardTest {
 
     @Test
     void aRollbackFromTheRebuildDoesNotKeepClientsOnEmptyReplicas() {
-        new EmptyDatacenterWatcher(cluster).watch(cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0));
+        TestChecks.poll(
+                new EmptyDatacenterWatcher(cluster), cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0));
         cluster.newNode.serveReads("shop", GOCQL_DRIVER, 200);
         cluster.startRollback();
 
@@ -163,7 +165,8 @@ class ReturnedClientsGuardTest {
 
     @Test
     void aRestoredRunLooksForClientsAlthoughItsRecordEndsAtTheRebuild() {
-        new EmptyDatacenterWatcher(cluster).watch(cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0));
+        TestChecks.poll(
+                new EmptyDatacenterWatcher(cluster), cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0));
         new RestoredRecord(Instant.EPOCH, true).saveTo(cluster.contextAfter(0).notes());
         cluster.newNode.serveReads("shop", GOCQL_DRIVER, 200);
         cluster.startRollback();
@@ -187,11 +190,11 @@ class ReturnedClientsGuardTest {
     }
 
     private boolean applies(String step) {
-        return guard.findRisk(cluster.stepOf(step), cluster.positionOf(step)).isPresent();
+        return TestChecks.applies(DeletionGuard.class, guard, cluster.positionOf(step));
     }
 
     private Optional<Outcome> check(String step, long afterSeconds) {
-        return new DeletionGuards(List.of(guard))
+        return new DeletionGuards(TestChecks.of(guard))
                 .check(cluster.stepOf(step), cluster.positionOf(step), cluster.contextAfter(afterSeconds));
     }
 }

@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunRig;
@@ -82,9 +83,10 @@ class UnusedKeyspacesTest {
         assertThat(handler.check(change, cluster.contextAfter(10))).isEmpty();
 
         Position copy = new Position(PLAN, 2, RunState.Direction.FORWARD);
-        assertThat(handler.watch(copy, cluster.contextAfter(10))).isEmpty();
+        assertThat(TestChecks.poll(handler, copy, cluster.contextAfter(10))).isEmpty();
         cluster.newNode.countReads(1);
-        assertThat(handler.watch(copy, cluster.contextAfter(10))).containsInstanceOf(Outcome.NeedsOperator.class);
+        assertThat(TestChecks.poll(handler, copy, cluster.contextAfter(10)))
+                .containsInstanceOf(Outcome.NeedsOperator.class);
     }
 
     @Test
@@ -95,7 +97,7 @@ class UnusedKeyspacesTest {
         cluster.newNode.countReads(1);
 
         assertThat(handler.advance(check, cluster.contextAfter(10))).isInstanceOf(Outcome.Done.class);
-        assertThat(handler.watch(new Position(PLAN, 2, RunState.Direction.FORWARD), cluster.contextAfter(10))
+        assertThat(TestChecks.poll(handler, new Position(PLAN, 2, RunState.Direction.FORWARD), cluster.contextAfter(10))
                         .map(FakeClients::objectionNames))
                 .contains(List.of("early-reads:shop"));
     }

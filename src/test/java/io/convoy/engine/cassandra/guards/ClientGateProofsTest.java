@@ -12,6 +12,7 @@ import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.k8ssandra.planning.TestK8ssandraPlans;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
@@ -455,15 +456,10 @@ class ClientGateProofsTest {
 
     /** Returns the gate's request after a proof has had this result in so many polls. */
     private OperatorRequest readRequest(Outcome result, int polls) {
-        ClientGates gates = new ClientGates(List.of(new ClientGateProof() {
+        ClientGates gates = new ClientGates(TestChecks.of(new ClientGateProof() {
             @Override
             public String name() {
                 return "data";
-            }
-
-            @Override
-            public boolean appliesTo(ClientGate gate, Position at) {
-                return true;
             }
 
             @Override
@@ -509,8 +505,8 @@ class ClientGateProofsTest {
     private Optional<Outcome> poll() {
         now = now.plus(Duration.ofMinutes(1));
         PlannedStep gate = position.plan().steps().get(position.step());
-        return new ClientGates(
-                        List.of(new MissedWritesProof(ring), new KeyspaceCopyProof(ring), new AvailabilityProof(ring)))
+        return new ClientGates(TestChecks.of(
+                        new MissedWritesProof(ring), new KeyspaceCopyProof(ring), new AvailabilityProof(ring)))
                 .check(position, createContext(), Attempt.begin(gate.id(), position.direction(), 1, 0, now));
     }
 }

@@ -15,6 +15,8 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.applications.ApplicationAnswer;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.applications.ApplicationStatus;
+import io.convoy.migration.execution.checks.TestChecks;
+import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.ClientDowntime;
@@ -167,8 +169,8 @@ class DowntimeProofTest {
     void aRollbackIsNotDelayed() {
         Position back = new Position(PLAN, DOWNTIME.start(), Direction.BACK);
 
-        assertThat(proof.appliesTo(STOP.findClientGate().orElseThrow(), STOP)).isTrue();
-        assertThat(proof.appliesTo(back.findClientGate().orElseThrow(), back)).isFalse();
+        assertThat(TestChecks.applies(ClientGateProof.class, proof, STOP)).isTrue();
+        assertThat(TestChecks.applies(ClientGateProof.class, proof, back)).isFalse();
     }
 
     @ParameterizedTest

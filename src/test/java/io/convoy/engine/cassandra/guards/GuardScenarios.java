@@ -18,6 +18,7 @@ import io.convoy.engine.cassandra.rebuild.TableReset;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.lab.cassandraclients.TestJmx;
 import io.convoy.lab.nodes.LabCluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -122,7 +123,7 @@ public final class GuardScenarios {
                     Optional.empty(),
                     move.driver().notes());
 
-            Outcome outcome = new DeletionGuards(move.listGuards())
+            Outcome outcome = new DeletionGuards(TestChecks.of(move.listGuards()))
                     .check(position.currentSteps().get(0), position, context)
                     .orElseThrow();
 

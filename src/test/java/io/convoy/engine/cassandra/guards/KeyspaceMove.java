@@ -11,6 +11,7 @@ import io.convoy.engine.cassandra.verify.Pulls;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.engine.cassandra.verify.SampleMemory;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuard;
@@ -187,7 +188,7 @@ public final class KeyspaceMove {
         StatelessHandler<Gate> handler = new StatelessHandler<Gate>() {
             @Override
             public Outcome advance(Gate step, StepContext context) {
-                Optional<Outcome> closed = new ClientGates(List.of(proof))
+                Optional<Outcome> closed = new ClientGates(TestChecks.of(proof))
                         .check(
                                 position,
                                 context,

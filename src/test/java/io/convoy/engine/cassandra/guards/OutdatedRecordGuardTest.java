@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.baseline.Pass;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.kafka.guards.PlanPosition;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.notes.BegunDeletion;
 import io.convoy.migration.execution.notes.RestoredRecord;
@@ -38,7 +39,7 @@ class OutdatedRecordGuardTest {
             .run;
     private final SimulatedCassandra ring = new SimulatedCassandra();
     private final DeletionGuards guards =
-            new DeletionGuards(List.of(new LastPassGuard(ring), new ReplicationDriftGuard(ring)));
+            new DeletionGuards(TestChecks.of(new LastPassGuard(ring), new ReplicationDriftGuard(ring)));
 
     @BeforeEach
     void writeToTheNewDatacenter() {

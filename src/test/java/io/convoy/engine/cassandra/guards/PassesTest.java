@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.engine.cassandra.verify.PullJob;
 import io.convoy.engine.kafka.guards.PlanPosition;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -178,8 +179,9 @@ class PassesTest {
     private Optional<Outcome> poll(String step) {
         now = now.plus(Duration.ofMinutes(1));
         PlanPosition at = reach(step);
-        return new PlannedPasses(ring).check(at.position(), at.context()).or(() -> new LastPassGuard(ring)
-                .check(at.position().findCurrentStep().orElseThrow(), at.position(), at.context()));
+        return TestChecks.check(new PlannedPasses(ring), at.position(), at.context())
+                .or(() -> new LastPassGuard(ring)
+                        .check(at.position().findCurrentStep().orElseThrow(), at.position(), at.context()));
     }
 
     private PlanPosition reach(String step) {

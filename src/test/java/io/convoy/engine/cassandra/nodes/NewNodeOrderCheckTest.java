@@ -6,6 +6,7 @@ import io.convoy.ReadFaults;
 import io.convoy.common.base.FakeHosts;
 import io.convoy.common.base.StepId;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -30,7 +31,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,13 +95,13 @@ class NewNodeOrderCheckTest {
         Step second = new DecommissionNode("127.0.1.2", "east", false);
         ChangePlan plan = plan(order("127.0.1.1"), first, second, new CheckSeeds());
 
-        assertThat(IntStream.range(0, 4)
-                        .mapToObj(index -> StayingSeedsPrecondition.findLeavingDatacenters(forward(plan, index))))
-                .containsExactly(
-                        Optional.empty(), Optional.of(Set.of("west", "east")), Optional.empty(), Optional.empty());
-        assertThat(StayingSeedsPrecondition.findLeavingDatacenters(forward(plan(first), 0)))
-                .as("on Kubernetes")
-                .isEmpty();
+        assertThat(IntStream.range(0, 4).filter(index -> awaitsSeeds(forward(plan, index))))
+                .containsExactly(1);
+        assertThat(awaitsSeeds(forward(plan(first), 0))).as("on Kubernetes").isFalse();
+    }
+
+    private static boolean awaitsSeeds(Position position) {
+        return TestChecks.listRowsAt(position).anyMatch(row -> row.type() == StayingSeedsPrecondition.class);
     }
 
     private Optional<Outcome> checkBeforeOrder(ProvisionNodes step) {
@@ -132,6 +132,13 @@ class NewNodeOrderCheckTest {
                 .mapToObj(index -> StepDraft.of("phase", "step-" + index, "Step", steps[index], Duration.ofMinutes(1))
                         .notUndone("No undo."))
                 .toList();
-        return new ChangePlan("lab", CLUSTER.name(), "any", "", List.of(), List.of(), StepDraft.assignIds(drafts));
+        return new ChangePlan(
+                "lab",
+                CLUSTER.name(),
+                "cassandra-add-datacenter",
+                "",
+                List.of(),
+                List.of(),
+                StepDraft.assignIds(drafts));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.TestClusters;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
@@ -103,7 +104,8 @@ class ReaperPauseWatcherTest {
 
     private Optional<Outcome> watchOnDay(int day) {
         Instant now = Instant.EPOCH.plus(Duration.ofDays(day));
-        return watcher.watch(
+        return TestChecks.poll(
+                watcher,
                 new Position(RunRig.plan(cluster.name(), List.of(PAUSE)), 0, RunState.Direction.FORWARD),
                 new StepContext(
                         StepDriver.RUN,

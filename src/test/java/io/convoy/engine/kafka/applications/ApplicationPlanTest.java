@@ -12,6 +12,8 @@ import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.inventory.applications.Application;
+import io.convoy.migration.execution.checks.TestChecks;
+import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -138,7 +140,7 @@ class ApplicationPlanTest {
         BacklogProof proof = new BacklogProof(context -> rig.clusters);
         rig.clusters.read("dc_from", "app", "payments");
         rig.clusters.write("dc_from", "payments", 5);
-        assertThat(proof.appliesTo(gate, position)).isTrue();
+        assertThat(TestChecks.applies(ClientGateProof.class, proof, position)).isTrue();
         assertThat(proof.check(gate, position, rig.nextContext())).isEmpty();
 
         rig.clusters.leave("dc_from", "app");

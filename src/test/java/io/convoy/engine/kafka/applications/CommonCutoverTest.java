@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -133,7 +134,7 @@ class CommonCutoverTest {
 
     private Optional<Outcome> watch(String step) {
         PlanPosition at = at(step);
-        return watcher.watch(at.position(), at.context());
+        return TestChecks.poll(watcher, at.position(), at.context());
     }
 
     private Optional<Outcome> check(String step) {

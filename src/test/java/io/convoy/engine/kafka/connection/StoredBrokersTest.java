@@ -10,6 +10,7 @@ import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.replan.AmendedRun;
 import io.convoy.migration.execution.run.RunState;
@@ -50,7 +51,7 @@ class StoredBrokersTest {
                 cluster,
                 notes,
                 Instant.EPOCH);
-        new BrokerMembersWatcher(startServer()).watch(at.position(), at.context());
+        TestChecks.poll(new BrokerMembersWatcher(startServer()), at.position(), at.context());
 
         LiveBrokers live = startServer().getCluster(cluster).readLiveBrokers();
 

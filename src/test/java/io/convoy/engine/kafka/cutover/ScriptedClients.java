@@ -13,6 +13,7 @@ import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.engine.kafka.planning.TestKafkaPlans;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.applications.SplitGate;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -83,8 +84,10 @@ final class ScriptedClients implements ClientSampler {
 
     /** Checks the precondition as the engine does before it calls the cutover webhook. */
     Optional<Outcome> checkBeforeWebhook() {
-        return new WebhookClientSampler(new LeaveClientsHandler(this))
-                .check(new Position(plan, indexOf(Webhook.class), Direction.FORWARD), context(Optional.empty()));
+        return TestChecks.check(
+                new WebhookClientSampler(new LeaveClientsHandler(this)),
+                new Position(plan, indexOf(Webhook.class), Direction.FORWARD),
+                context(Optional.empty()));
     }
 
     @Override
@@ -162,20 +165,24 @@ final class ScriptedClients implements ClientSampler {
     /** Lets time pass at the cutover webhook, and calls the watcher as the engine does while a run rests. */
     void restAtWebhook(Duration duration) {
         advanceTime(duration);
-        new RestingCutoverWatcher(new LeaveClientsHandler(this))
-                .watch(new Position(plan, indexOf(Webhook.class), Direction.FORWARD), context(Optional.empty()));
+        TestChecks.poll(
+                new RestingCutoverWatcher(new LeaveClientsHandler(this)),
+                new Position(plan, indexOf(Webhook.class), Direction.FORWARD),
+                context(Optional.empty()));
     }
 
     Optional<Outcome> checkBeforeUndo(Class<? extends Step> type) {
         advanceTime(Duration.ofSeconds(20));
-        return new RollbackClientCheck(this)
-                .check(new Position(plan, indexOf(type), Direction.BACK), context(Optional.empty()));
+        return TestChecks.check(
+                new RollbackClientCheck(this),
+                new Position(plan, indexOf(type), Direction.BACK),
+                context(Optional.empty()));
     }
 
     /** Checks the guards as the engine does before it polls the step that stops the old brokers. */
     Optional<Outcome> checkBeforeRetirement() {
         int index = indexOf(RetireNodes.class);
-        return new DeletionGuards(List.of(new ReturnedClientsGuard(this)))
+        return new DeletionGuards(TestChecks.of(new ReturnedClientsGuard(this)))
                 .check(
                         plan.steps().get(index).apply(),
                         new Position(plan, index, Direction.FORWARD),

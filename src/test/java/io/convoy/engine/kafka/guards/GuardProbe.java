@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.twoclusters.LabSteps;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.lab.nodes.TestLab;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -46,13 +47,13 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
                 ? plannedStep.apply()
                 : plannedStep.undo().step().orElseThrow();
         Position position = new Position(plan, plan.steps().indexOf(plannedStep), direction);
-        if (guard.findRisk(step, position).isEmpty()) {
+        if (!TestChecks.applies(DeletionGuard.class, guard, position)) {
             throw new AssertionError(guard + " does not apply to " + stepName);
         }
         Instant now = Instant.now();
         StepContext context = new StepContext(
                 StepDriver.RUN, plannedStep.id(), direction, cluster, 1, now, now, Optional.empty(), notes);
-        return new DeletionGuards(List.of(guard)).check(step, position, context);
+        return new DeletionGuards(TestChecks.of(guard)).check(step, position, context);
     }
 
     /** Returns the names of the guard's objections to the step. */

@@ -14,8 +14,10 @@ import io.convoy.engine.kafka.twoclusters.IncompleteCopies;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
+import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -423,7 +425,8 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
 
     private void pollAt(String stepName) {
         PlanPosition poll = at(stepName);
-        new MirrorWatcher(this).watch(poll.position(), poll.context());
+        RunWatchers.watch(
+                TestChecks.of(new MirrorWatcher(this), new DestinationIdentity(this)), poll.position(), poll.context());
     }
 
     private void assertObjections(String... names) {

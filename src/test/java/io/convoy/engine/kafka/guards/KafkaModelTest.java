@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.ModelRun;
 import io.convoy.migration.execution.guard.ModelWorld;
@@ -15,11 +16,9 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.Named;
@@ -71,12 +70,8 @@ class KafkaModelTest {
         for (PlannedStep planned : plan.steps()) {
             for (Direction direction : Direction.values()) {
                 Position position = new Position(plan, plan.steps().indexOf(planned), direction);
-                Optional<Step> step = direction == Direction.FORWARD
-                        ? Optional.of(planned.apply())
-                        : planned.undo().step();
                 guards.stream()
-                        .filter(guard -> step.flatMap(present -> guard.findRisk(present, position))
-                                .isPresent())
+                        .filter(guard -> TestChecks.applies(DeletionGuard.class, guard, position))
                         .map(Object::getClass)
                         .distinct()
                         .forEach(guard ->

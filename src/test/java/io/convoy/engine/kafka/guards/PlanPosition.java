@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.guards;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -40,7 +41,9 @@ public record PlanPosition(Position position, StepContext context) {
     /** Returns the outcome with which the proof closes the gate at this position. */
     public Optional<Outcome> check(ClientGateProof proof) {
         ClientGate gate = position.findClientGate().orElseThrow();
-        return proof.appliesTo(gate, position) ? proof.check(gate, position, context) : Optional.empty();
+        return TestChecks.applies(ClientGateProof.class, proof, position)
+                ? proof.check(gate, position, context)
+                : Optional.empty();
     }
 
     public List<String> listObjections(ClientGateProof proof) {

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.inventory.importer.binding.InventoryReader;
 import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -99,7 +100,7 @@ public final class ServiceWorld {
     Optional<Outcome> checkTrialAt(String step) {
         ChangePlan plan = MirrorMakerPlanBuilder.build("fleet", ServicePlanTest.withConnectAndRegistry());
         PlanPosition at = PlanPosition.at(plan, step, Direction.FORWARD, cluster, notes, now);
-        return new RegistryTrialCheck(clusters).check(at.position(), at.context());
+        return TestChecks.check(new RegistryTrialCheck(clusters), at.position(), at.context());
     }
 
     private StepContext context() {

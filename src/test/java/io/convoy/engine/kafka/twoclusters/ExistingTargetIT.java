@@ -31,6 +31,7 @@ import io.convoy.engine.kafka.planning.TestKafkaPlans;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.TestLab;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
@@ -247,7 +248,7 @@ class ExistingTargetIT {
         MirrorMakerReconciler reconciler = new MirrorMakerReconciler(PROVISIONERS, move.connections);
         await().atMost(Duration.ofMinutes(3)).until(() -> {
             PlanPosition at = move.at("follow-groups", Direction.FORWARD);
-            new NewTopicTask(move.connections, reconciler).advance(at.position(), at.context());
+            TestChecks.poll(new NewTopicTask(move.connections, reconciler), at.position(), at.context());
             return OwnedTopics.load(move.rig.notes()).ids().containsKey("shop.late");
         });
 
@@ -284,7 +285,7 @@ class ExistingTargetIT {
         for (Direction direction : Direction.values()) {
             PlanPosition at =
                     PlanPosition.at(move.plan, "make-topics", direction, redirected, move.rig.notes(), Instant.now());
-            assertThat(new ExistingClusterCheck(move.connections).check(at.position(), at.context()))
+            assertThat(TestChecks.check(new ExistingClusterCheck(move.connections), at.position(), at.context()))
                     .get()
                     .isInstanceOf(Outcome.Blocked.class)
                     .asString()
@@ -372,7 +373,8 @@ class ExistingTargetIT {
                 .ignoreException(UnreachableKafkaException.class)
                 .untilAsserted(() -> {
                     PlanPosition gate = move.at("stop-consumers", Direction.FORWARD);
-                    new RepeatedCopyTask(move.connections, reconciler).advance(gate.position(), gate.context());
+                    TestChecks.poll(
+                            new RepeatedCopyTask(move.connections, reconciler), gate.position(), gate.context());
                     gate.check(new TopicsProof(move.connections));
                     assertThat(gate.check(proof).or(() -> gate.check(new RepeatedCopyProof())))
                             .as("%s", RepeatedCopies.load(move.rig.notes()))
@@ -397,7 +399,7 @@ class ExistingTargetIT {
         try (Admin client = Admin.create(TenantCluster.loginAs("shop"))) {
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 PlanPosition at = move.at(step, Direction.FORWARD);
-                assertThat(new WriteGrantReleaser(move.connections).check(at.position(), at.context()))
+                assertThat(TestChecks.check(new WriteGrantReleaser(move.connections), at.position(), at.context()))
                         .isEmpty();
                 assertThat(client.describeTopics(
                                         List.of("shop.orders"),
@@ -487,7 +489,7 @@ class ExistingTargetIT {
 
         Optional<Outcome> checkPrecondition(String step, Direction direction) {
             PlanPosition at = at(step, direction);
-            return new ExistingClusterCheck(connections).check(at.position(), at.context());
+            return TestChecks.check(new ExistingClusterCheck(connections), at.position(), at.context());
         }
 
         GuardProbe probe(DeletionGuard guard) {

@@ -17,9 +17,12 @@ import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.lab.nodes.TestLab;
+import io.convoy.migration.execution.checks.TestChecks;
+import io.convoy.migration.execution.guard.CheckRow;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.guard.StepPrelude;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -182,25 +185,28 @@ record GateScenarios(KafkaRig rig, ChangePlan plan) {
                 rig, PlanSerializer.fromYaml(PlanSerializer.toYaml(plan).replace(id, "AnotherIdThanItHas0000")));
         for (String step : List.of("provision-dc_to", "found-dc_to", "make-topics", "copy-access", "retire-dc_from")) {
             PlanPosition poll = foreign.at(step, Direction.FORWARD, JsonNotes.empty());
-            assertThat(check.check(poll.position(), poll.context()))
+            assertThat(TestChecks.check(check, poll.position(), poll.context()))
                     .as(step)
                     .get()
                     .isInstanceOfSatisfying(
                             Outcome.Blocked.class,
                             blocked -> assertThat(blocked.reason()).contains(id).doesNotContain("delete"));
         }
-        assertThat(check.isMandatory(foreign.at("found-dc_to", Direction.FORWARD, JsonNotes.empty())
-                        .position()))
-                .isTrue();
+        assertThat(TestChecks.of(check)
+                        .listEntries(
+                                StepPrelude.class,
+                                foreign.at("found-dc_to", Direction.FORWARD, JsonNotes.empty())
+                                        .position()))
+                .anyMatch(entry -> entry.has(CheckRow.Option.DESPITE_OVERRIDE));
         for (String step : List.of("make-topics", "provision-dc_to")) {
             PlanPosition foreignUndo = foreign.at(step, Direction.BACK, JsonNotes.empty());
-            assertThat(check.check(foreignUndo.position(), foreignUndo.context()))
+            assertThat(TestChecks.check(check, foreignUndo.position(), foreignUndo.context()))
                     .as(step)
                     .containsInstanceOf(Outcome.Done.class);
             for (Direction direction : Direction.values()) {
                 PlanPosition own = at(step, direction, rig.driver().notes());
-                await().atMost(PATIENCE)
-                        .until(() -> check.check(own.position(), own.context()).isEmpty());
+                await().atMost(PATIENCE).until(() -> TestChecks.check(check, own.position(), own.context())
+                        .isEmpty());
             }
         }
     }
@@ -214,11 +220,12 @@ record GateScenarios(KafkaRig rig, ChangePlan plan) {
         PlanPosition undo = shared.at("provision-dc_new", Direction.BACK, notes);
         PlanPosition order = shared.at("provision-dc_new", Direction.FORWARD, notes);
 
-        assertThat(check.check(undo.position(), undo.context()))
+        assertThat(TestChecks.check(check, undo.position(), undo.context()))
                 .as("ordered nodes may have joined")
                 .containsInstanceOf(Outcome.Blocked.class);
-        assertThat(check.check(order.position(), order.context())).containsInstanceOf(Outcome.Blocked.class);
-        assertThat(check.check(undo.position(), undo.context()))
+        assertThat(TestChecks.check(check, order.position(), order.context()))
+                .containsInstanceOf(Outcome.Blocked.class);
+        assertThat(TestChecks.check(check, undo.position(), undo.context()))
                 .as("no node was ordered")
                 .containsInstanceOf(Outcome.Done.class);
     }

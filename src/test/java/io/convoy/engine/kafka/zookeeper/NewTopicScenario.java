@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.model.TopicChurn;
 import io.convoy.engine.kafka.partitions.LateReplicaTask;
 import io.convoy.engine.kafka.twoclusters.LabSteps;
 import io.convoy.lab.nodes.KafkaLayout;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -18,7 +19,6 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import io.convoy.migration.plan.model.PlannedStep;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -61,8 +61,7 @@ final class NewTopicScenario {
         @Override
         public Outcome advance(LeaveClients step, StepContext context) {
             Outcome outcome = handler.advance(step, context);
-            return new RunWatchers(List.of(task), List.of(task))
-                    .watch(position, context)
+            return RunWatchers.watch(TestChecks.of(task), position, context)
                     .orElseThrow()
                     .addTo(outcome);
         }

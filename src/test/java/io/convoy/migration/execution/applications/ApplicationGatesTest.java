@@ -180,9 +180,7 @@ class ApplicationGatesTest {
 
     @Test
     void anApplicationIsNotSentBackWhileAProofObjects() {
-        gate.proofs.add(Stubs.create(
-                ClientGateProof.class,
-                (method, arguments) -> method.equals("appliesTo") ? (Object) true : Optional.of("Hints wait")));
+        gate.proofs.add(Stubs.create(ClientGateProof.class, (method, arguments) -> Optional.of("Hints wait")));
         poll();
         gate.answer("billing", "search", Application.UNCLAIMED);
         gate.goBack("billing");

@@ -3,8 +3,8 @@ package io.convoy.migration.execution.applications;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
 import io.convoy.inventory.applications.Application;
-import io.convoy.inventory.applications.ApplicationCatalog;
 import io.convoy.inventory.applications.ApplicationsReader;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
@@ -35,7 +35,8 @@ public final class SplitGate {
     final List<ClientGateProof> proofs = new ArrayList<>();
 
     private final RunNotes notes;
-    private final ApplicationGates gates;
+    private final List<ApplicationProbe> probes;
+    private final ApplicationWebhooks webhooks;
 
     record Call(String receiver, HookEvent request, CompletableFuture<WebhookAnswer> reply) {}
 
@@ -55,12 +56,12 @@ public final class SplitGate {
                 + Stream.of(declarations)
                         .map(fields -> "{clusters: '*', " + fields + "}")
                         .toList()));
-        ApplicationCatalog catalog = cluster -> applications;
-        gates = new ApplicationGates(catalog, probes, proofs, new ApplicationWebhooks(catalog, (receiver, request) -> {
+        this.probes = probes;
+        webhooks = new ApplicationWebhooks(cluster -> applications, (receiver, request) -> {
             Call call = new Call(receiver.toString(), request, new CompletableFuture<>());
             calls.add(call);
             return call.reply();
-        }));
+        });
     }
 
     /** Returns the position at a gate between two Cassandra datacenters. Its id tells whether clients move, stop or start. */
@@ -76,7 +77,8 @@ public final class SplitGate {
     }
 
     public Outcome poll(Position position, StepContext context, Supplier<Outcome> handler) {
-        return gates.advance(position, context, handler);
+        return new ApplicationGates(cluster -> applications, probes, TestChecks.of(proofs), webhooks)
+                .advance(position, context, handler);
     }
 
     public Outcome poll(Position position, StepContext context) {

@@ -2,6 +2,7 @@ package io.convoy.migration.execution.guard;
 
 import io.convoy.common.base.TestProofs;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -69,7 +70,7 @@ public final class GuardedStep {
 
     /** Checks the guards as the engine does, and returns empty if it would call the step's handler. */
     public Optional<Outcome> check(List<? extends DeletionGuard> guards, StepContext context) {
-        return new DeletionGuards(List.copyOf(guards)).check(step(), position, context);
+        return new DeletionGuards(TestChecks.of(guards)).check(step(), position, context);
     }
 
     /** Returns whether the guards let the step proceed in any of these polls. */

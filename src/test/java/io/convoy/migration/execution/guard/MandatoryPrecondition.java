@@ -18,9 +18,7 @@ public class MandatoryPrecondition implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        if (!isMandatory(position)) {
-            return Optional.empty();
-        }
+
         boolean isOverridden = StepOverride.find(
                         context.notes(), context.step(), context.direction().name())
                 .isPresent();
@@ -28,10 +26,5 @@ public class MandatoryPrecondition implements StepPrecondition {
                 RunCode.PREFLIGHT_BLOCKED,
                 isOverridden ? "blocked despite the override" : "blocked",
                 Duration.ofSeconds(1)));
-    }
-
-    @Override
-    public boolean isMandatory(Position position) {
-        return position.findCurrentStep().equals(Optional.of(STEP));
     }
 }

@@ -2,6 +2,7 @@ package io.convoy.migration.execution.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
@@ -60,7 +61,7 @@ public final class ModelRun {
 
     private ModelRun(ModelWorld world, List<DeletionGuard> guards, long seed) {
         this.world = world;
-        this.guards = new DeletionGuards(guards);
+        this.guards = new DeletionGuards(TestChecks.of(guards));
         this.random = createRandom(~seed);
         this.faultsPerRun = (int) (seed % 6);
         this.rollbackStep = random.nextBoolean() ? pickRollbackStep() : -1;

@@ -20,6 +20,7 @@ import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.engine.kafka.sharedcluster.ZooKeeperPlanTest;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
@@ -31,6 +32,7 @@ import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.DestroysData;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.KubernetesStep;
@@ -39,7 +41,6 @@ import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.TwoClusterStep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -58,13 +59,22 @@ import org.junit.jupiter.api.Test;
 class PlannedDeletionsTest {
 
     private static final DeletionGuards GUARDS =
-            new DeletionGuards(CompiledClasses.listMentioning("classes", DeletionGuard.class).stream()
+            new DeletionGuards(TestChecks.of(CompiledClasses.listMentioning("classes", DeletionGuard.class).stream()
                     .filter(type -> DeletionGuard.class.isAssignableFrom(type) && !type.isInterface())
-                    .map(PlannedDeletionsTest::createWithoutConnections)
-                    .toList());
+                    .map(TestChecks::createWithoutConnections)
+                    .map(Check.class::cast)
+                    .toList()));
     private static final Cluster CLUSTER = PaymentsClusterFixture.cluster();
     private static final List<Position> POSITIONS =
             loadPlans().flatMap(PlannedDeletionsTest::listPositions).toList();
+
+    @Test
+    void everyStepThatDeletesIsMarkedForTheCheckAtStartUp() {
+        assertThat(POSITIONS)
+                .filteredOn(position -> listDeleted(position).findAny().isPresent())
+                .extracting(PlannedDeletionsTest::stepAt)
+                .allMatch(step -> step.getClass().isAnnotationPresent(DestroysData.class));
+    }
 
     @Test
     void everyPlannedDeletionGetsItsProofInBothDirections() {
@@ -230,19 +240,5 @@ class PlannedDeletionsTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Uses the first constructor that only stores its arguments. */
-    private static DeletionGuard createWithoutConnections(Class<?> type) {
-        AssertionError failure = new AssertionError("Cannot create " + type);
-        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            try {
-                constructor.setAccessible(true);
-                return (DeletionGuard) constructor.newInstance(new Object[constructor.getParameterCount()]);
-            } catch (ReflectiveOperationException e) {
-                failure.addSuppressed(e);
-            }
-        }
-        throw failure;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.kafka.guards.PlanPosition;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -86,7 +87,7 @@ class RestoredRunCheckTest {
                 TestClusters.orders(),
                 notes,
                 Instant.EPOCH);
-        return new RestoredRunCheck(checker, List.of(), List.of(), new ForgottenGates(List.of()))
+        return new RestoredRunCheck(checker, List.of(), List.of(), new ForgottenGates(TestChecks.of()))
                 .check(at.position(), at.context());
     }
 }

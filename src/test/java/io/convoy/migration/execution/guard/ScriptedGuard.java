@@ -29,9 +29,8 @@ public final class ScriptedGuard implements DeletionGuard {
     }
 
     @Override
-    public Optional<StepObjection> findRisk(Step step, Position position) {
-        return Optional.of(StepObjection.loss("datacenter", "old", "Everything that only old has"))
-                .filter(risk -> step.equals(STEP));
+    public StepObjection describeRisk(Step step, Position position) {
+        return StepObjection.loss("datacenter", "old", "Everything that only old has");
     }
 
     @Override

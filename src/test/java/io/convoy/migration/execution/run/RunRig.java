@@ -17,16 +17,16 @@ import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.InventoryStore;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.gates.GateAnswers;
 import io.convoy.migration.execution.gates.UnattendedGates;
 import io.convoy.migration.execution.guard.BackgroundTask;
+import io.convoy.migration.execution.guard.Check;
 import io.convoy.migration.execution.guard.ClientGateProof;
-import io.convoy.migration.execution.guard.ClientGates;
-import io.convoy.migration.execution.guard.DeletionGuards;
+import io.convoy.migration.execution.guard.DowntimeBound;
 import io.convoy.migration.execution.guard.RestoredRunCheck;
 import io.convoy.migration.execution.guard.RunWatcher;
-import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.runner.ClaimedStep;
 import io.convoy.migration.execution.runner.Observation;
 import io.convoy.migration.execution.runner.RunCommands;
@@ -59,6 +59,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Drives one run against a real PostgreSQL, with scripted handlers and a clock that the test sets, so that no real time
@@ -72,6 +73,7 @@ public final class RunRig {
     public final RecordingRunTriggers triggers = new RecordingRunTriggers();
     public final ScriptedHandlers scripts = new ScriptedHandlers();
     public final List<ClientGateProof> proofs = new ArrayList<>();
+    public final List<DowntimeBound> bounds = new ArrayList<>();
     public final List<RunWatcher> watchers = new ArrayList<>();
     public final List<BackgroundTask> tasks = new ArrayList<>();
     public final RunStore store;
@@ -188,12 +190,10 @@ public final class RunRig {
         return new Runner(
                 ledger,
                 scripts.registry(),
-                List.of(),
-                new ClientGates(proofs),
-                unattendedGates,
-                List.of(),
-                new DeletionGuards(List.of()),
-                new RunWatchers(watchers, tasks),
+                TestChecks.of(
+                        Stream.<List<? extends Check>>of(proofs, bounds, tasks, watchers, List.of(unattendedGates))
+                                .<Check>flatMap(List::stream)
+                                .toList()),
                 (position, context, poll) -> poll.apply(context),
                 inventory,
                 Arc.container().instance(RestoredRunCheck.class).get(),

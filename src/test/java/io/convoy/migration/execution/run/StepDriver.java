@@ -7,6 +7,7 @@ import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.common.base.TestProofs;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -125,7 +126,7 @@ public final class StepDriver {
     /** Wraps a handler so that the guards are checked before each call, as at that position of a run. */
     public static <S extends Step, M extends Record> StepHandler<S, M> withGuards(
             StepHandler<S, M> handler, Position position, DeletionGuard... guards) {
-        DeletionGuards deletionGuards = new DeletionGuards(List.of(guards));
+        DeletionGuards deletionGuards = new DeletionGuards(TestChecks.of(guards));
         return new StepHandler<>() {
             @Override
             public Class<S> stepType() {

@@ -258,7 +258,7 @@ class ClientDowntimeTest {
         startRun("cassandra", "stop-clients");
         answer("stop-clients");
         poll(5);
-        rig.proofs.add(new ExceededBound());
+        rig.bounds.add(new ExceededBound());
     }
 
     private void cancelDowntime() {
@@ -280,21 +280,6 @@ class ClientDowntimeTest {
         @Override
         public String name() {
             return "bound";
-        }
-
-        @Override
-        public boolean appliesTo(ClientGate gate, Position position) {
-            return false;
-        }
-
-        @Override
-        public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
-            return Optional.empty();
-        }
-
-        @Override
-        public boolean allowsCancellation(Position position) {
-            return true;
         }
 
         @Override

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.PostgresForTests;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.DeletionGuards;
@@ -134,7 +135,7 @@ class ClientGateTest {
                 rig.store,
                 notes,
                 rig.plans,
-                new DeletionGuards(List.of()),
+                new DeletionGuards(TestChecks.of()),
                 new RunCommands(rig.store, rig.triggers, rig.policies, rig.clock),
                 rig.clock);
         inTransaction(() -> overrides.waiveObjections(rig.run, Set.of("proof:data"), "checked by hand", ANN));

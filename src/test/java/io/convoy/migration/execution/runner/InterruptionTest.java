@@ -11,6 +11,7 @@ import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.PollMode;
@@ -18,6 +19,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.plan.model.CassandraStep;
@@ -288,11 +290,14 @@ class InterruptionTest {
     }
 
     private void addWarningWatcher(Runnable meanwhile) {
-        rig.watchers.add((position, context) -> {
-            context.notes().put(OBSERVER, Actor.CONVOY);
-            meanwhile.run();
-            return Optional.of(Outcome.NeedsOperator.of(
-                    CassandraCode.REPAIRS_PAUSED_TOO_LONG, "Too long", List.of(), Duration.ZERO));
+        rig.watchers.add(new RunWatcher() {
+            @Override
+            public Optional<Outcome> watch(Position position, StepContext context) {
+                context.notes().put(OBSERVER, Actor.CONVOY);
+                meanwhile.run();
+                return Optional.of(Outcome.NeedsOperator.of(
+                        CassandraCode.REPAIRS_PAUSED_TOO_LONG, "Too long", List.of(), Duration.ZERO));
+            }
         });
     }
 

@@ -17,11 +17,6 @@ record ScriptedProof(Supplier<Optional<Outcome>> result) implements ClientGatePr
     }
 
     @Override
-    public boolean appliesTo(ClientGate gate, Position position) {
-        return true;
-    }
-
-    @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         return result.get();
     }

@@ -26,13 +26,12 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.applications.ApplicationCutover;
+import io.convoy.migration.execution.applications.ApplicationGates;
+import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.gates.GateAnswers;
 import io.convoy.migration.execution.gates.UnattendedGates;
-import io.convoy.migration.execution.guard.ClientGates;
-import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
 import io.convoy.migration.execution.guard.RestoredRunCheck;
-import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
@@ -54,7 +53,6 @@ import io.convoy.migration.webhook.delivery.FakeWebhookReceiver.Reply;
 import io.convoy.migration.webhook.subscriptions.FakeSubscriptions;
 import io.convoy.migration.webhook.subscriptions.HookSubscription;
 import io.convoy.web.api.TokensForTests;
-import io.quarkus.arc.All;
 import io.quarkus.arc.Arc;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -72,7 +70,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,8 +110,7 @@ class WebhookRunTest {
     StepHandlerRegistry handlers;
 
     @Inject
-    @All
-    List<HandlerDecorator> decorators;
+    ApplicationGates applicationGates;
 
     @Inject
     FakeSubscriptions subscriptions;
@@ -153,12 +149,7 @@ class WebhookRunTest {
         runner = new Runner(
                 ledger,
                 handlers,
-                List.of(),
-                new ClientGates(List.of()),
-                unattendedGates,
-                Stream.concat(Stream.of(question), decorators.stream()).toList(),
-                new DeletionGuards(List.of()),
-                new RunWatchers(List.of()),
+                TestChecks.of(unattendedGates, applicationGates, question),
                 (position, context, poll) -> poll.apply(context),
                 inventory,
                 Arc.container().instance(RestoredRunCheck.class).get(),
