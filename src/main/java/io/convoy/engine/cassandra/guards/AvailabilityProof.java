@@ -34,7 +34,7 @@ public final class AvailabilityProof implements ClientGateProof {
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
         String destination = cutover.destination();
-        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.getSharedLayout(context);
         Ring ring = layout.ring();
         int nodeCount = ring.peersIn(destination).size();
         if (nodeCount == 0) {

@@ -175,8 +175,7 @@ public final class DowntimeProof implements ClientGateProof, DowntimeBound {
     }
 
     private Optional<Outcome> judge(Position position, Preparation state, StepContext context) {
-        Duration passTime = new Passes(
-                        clusterAccess, clusterAccess.readReplicaLayout(context.cluster()), position, context)
+        Duration passTime = new Passes(clusterAccess, clusterAccess.getSharedLayout(context), position, context)
                 .planner()
                 .estimateInDowntime(
                         ClientCutover.find(position).orElseThrow().toRequest(PassRule.Occasion.WAIVED_CUTOVER));

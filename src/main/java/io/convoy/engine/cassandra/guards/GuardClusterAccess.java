@@ -51,6 +51,15 @@ interface GuardClusterAccess {
 
     ReplicaLayout readReplicaLayout(Cluster cluster);
 
+    /** Returns the reading that a gate's proofs share in one poll, until a pass acts. A deletion guard must read its own. */
+    default ReplicaLayout getSharedLayout(StepContext context) {
+        return context.cache().getOrCreate(ReplicaLayout.class, "gate", () -> readReplicaLayout(context.cluster()));
+    }
+
+    default void forgetSharedLayout(StepContext context) {
+        context.cache().forget(ReplicaLayout.class, "gate");
+    }
+
     List<Peer> listDownNodes(Cluster cluster, Ring ring);
 
     /** Returns the hints of each node, by address. */

@@ -63,7 +63,7 @@ public final class KeyspaceCopyProof implements ClientGateProof {
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
-        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.getSharedLayout(context);
         Findings stored = Findings.load(cutover, context);
         Set<String> unfilled = new TreeSet<>(stored.unfilled());
         Set<String> compared = new TreeSet<>(stored.compared());

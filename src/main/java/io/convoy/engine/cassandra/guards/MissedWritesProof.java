@@ -63,7 +63,7 @@ public final class MissedWritesProof implements ClientGateProof {
 
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
-        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.getSharedLayout(context);
         ClientCutover cutover = ClientCutover.find(position).orElseThrow().withLateKeyspaces(layout, context);
         boolean isStrict = PlanQueries.findPassBudget(position.plan()).isEmpty();
         boolean areClientsStopped = gate.action() == ClientGate.Action.START;

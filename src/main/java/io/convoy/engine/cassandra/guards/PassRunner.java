@@ -130,6 +130,7 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
                     cursor.batch,
                     cursor.commands));
         }
+        clusterAccess.forgetSharedLayout(context);
         List<PullJob.Result> results =
                 clusterAccess.pollPulls(jobs, PlanQueries.findThrottle(position.plan()), context);
         Set<String> downNodes = new TreeSet<>();

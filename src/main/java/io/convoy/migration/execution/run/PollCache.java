@@ -24,4 +24,8 @@ public interface PollCache {
     default <T> T getOrCreate(Class<T> type, String name, Supplier<T> factory) {
         return type.cast(values().computeIfAbsent(List.of(type, name), key -> factory.get()));
     }
+
+    default void forget(Class<?> type, String name) {
+        values().remove(List.of(type, name));
+    }
 }

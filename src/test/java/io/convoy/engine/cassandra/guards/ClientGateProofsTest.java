@@ -65,6 +65,17 @@ class ClientGateProofsTest {
     }
 
     @Test
+    void theSharedLayoutLastsForOnePollAtMost() {
+        StepContext context = createContext().withNewCache();
+        GuardClusterAccess.ReplicaLayout shared = ring.getSharedLayout(context);
+
+        assertThat(ring.getSharedLayout(context)).isSameAs(shared);
+        assertThat(ring.getSharedLayout(context.withNewCache())).isNotSameAs(shared);
+        ring.forgetSharedLayout(context);
+        assertThat(ring.getSharedLayout(context)).isNotSameAs(shared);
+    }
+
+    @Test
     void anUnchangedClusterOpensTheGateAtOnce() {
         assertThat(poll()).isEmpty();
     }
