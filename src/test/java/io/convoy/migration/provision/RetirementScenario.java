@@ -10,6 +10,7 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.PollCache;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
@@ -105,7 +106,8 @@ public final class RetirementScenario implements Provisioner {
                 notes,
                 TestProofs.EVERYTHING,
                 WindDown.notRequested(),
-                StreamGate.CLOSED);
+                StreamGate.CLOSED,
+                PollCache.NONE);
         try {
             return RetireHandlerFactory.create(this, check, run -> List.of(), resolver(), portProbe())
                     .advance(step, context);

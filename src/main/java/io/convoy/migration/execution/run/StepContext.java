@@ -41,36 +41,6 @@ public record StepContext(
         StreamGate streams,
         PollCache cache) {
 
-    /** Creates a context that caches nothing. */
-    public StepContext(
-            RunId run,
-            StepId step,
-            RunState.Direction direction,
-            Cluster cluster,
-            int attempt,
-            Instant now,
-            Instant attemptStarted,
-            Optional<String> confirmation,
-            RunNotes notes,
-            DeletionProof proof,
-            WindDown windDown,
-            StreamGate streams) {
-        this(
-                run,
-                step,
-                direction,
-                cluster,
-                attempt,
-                now,
-                attemptStarted,
-                confirmation,
-                notes,
-                proof,
-                windDown,
-                streams,
-                PollCache.NONE);
-    }
-
     /** Creates a context in which nothing may be deleted or streamed. */
     public StepContext(
             RunId run,
@@ -94,111 +64,34 @@ public record StepContext(
                 notes,
                 DeletionProof.NONE,
                 WindDown.notRequested(),
-                StreamGate.CLOSED);
+                StreamGate.CLOSED,
+                PollCache.NONE);
     }
 
     public StepContext withNewCache() {
-        return new StepContext(
-                run,
-                step,
-                direction,
-                cluster,
-                attempt,
-                now,
-                attemptStarted,
-                confirmation,
-                notes,
-                proof,
-                windDown,
-                streams,
-                PollCache.create());
+        return copy(step, confirmation, proof, windDown, streams, PollCache.create());
     }
 
     /** Returns the context for a part of the step that keeps its own notes. */
     public StepContext forPart(String name) {
-        return new StepContext(
-                run,
-                new StepId(step + "+" + name),
-                direction,
-                cluster,
-                attempt,
-                now,
-                attemptStarted,
-                confirmation,
-                notes,
-                proof,
-                windDown,
-                streams,
-                cache);
+        return copy(new StepId(step + "+" + name), confirmation, proof, windDown, streams, cache);
     }
 
     public StepContext withProof(DeletionProof newProof) {
-        return new StepContext(
-                run,
-                step,
-                direction,
-                cluster,
-                attempt,
-                now,
-                attemptStarted,
-                confirmation,
-                notes,
-                newProof,
-                windDown,
-                streams,
-                cache);
+        return copy(step, confirmation, newProof, windDown, streams, cache);
     }
 
     public StepContext withStreams(StreamGate gate) {
-        return new StepContext(
-                run,
-                step,
-                direction,
-                cluster,
-                attempt,
-                now,
-                attemptStarted,
-                confirmation,
-                notes,
-                proof,
-                windDown,
-                gate,
-                cache);
+        return copy(step, confirmation, proof, windDown, gate, cache);
     }
 
     public StepContext withWindDown(WindDown newWindDown) {
-        return new StepContext(
-                run,
-                step,
-                direction,
-                cluster,
-                attempt,
-                now,
-                attemptStarted,
-                confirmation,
-                notes,
-                proof,
-                newWindDown,
-                streams,
-                cache);
+        return copy(step, confirmation, proof, newWindDown, streams, cache);
     }
 
     /** Returns the context for work within a step to which the operator's confirmation does not refer. */
     public StepContext withoutConfirmation() {
-        return new StepContext(
-                run,
-                step,
-                direction,
-                cluster,
-                attempt,
-                now,
-                attemptStarted,
-                Optional.empty(),
-                notes,
-                proof,
-                windDown,
-                streams,
-                cache);
+        return copy(step, Optional.empty(), proof, windDown, streams, cache);
     }
 
     /** Returns the evidence, if this poll has seen the clients do what the gate asks, and the target lets that replace the answer. */
@@ -226,5 +119,28 @@ public record StepContext(
                 asked.name().toLowerCase(Locale.ROOT),
                 purpose,
                 cancelled.map(CancelledDowntime::count).orElse(0));
+    }
+
+    private StepContext copy(
+            StepId newStep,
+            Optional<String> newConfirmation,
+            DeletionProof newProof,
+            WindDown newWindDown,
+            StreamGate newStreams,
+            PollCache newCache) {
+        return new StepContext(
+                run,
+                newStep,
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                newConfirmation,
+                notes,
+                newProof,
+                newWindDown,
+                newStreams,
+                newCache);
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.PollCache;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
@@ -44,7 +45,8 @@ public final class FastClock {
                                 realContext.notes(),
                                 realContext.proof(),
                                 WindDown.notRequested(),
-                                realContext.streams()),
+                                realContext.streams(),
+                                PollCache.NONE),
                         memory);
             }
 

@@ -11,6 +11,7 @@ import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.migration.execution.run.PollCache;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.TestStreams;
@@ -85,7 +86,8 @@ public final class InMemoryKubernetesClients implements KubernetesClients {
                 JsonNotes.empty(),
                 TestProofs.EVERYTHING,
                 WindDown.notRequested(),
-                new TestStreams());
+                new TestStreams(),
+                PollCache.NONE);
     }
 
     /** Returns the cluster {@code orders} of {@code inventory/k8ssandra.yaml}. */

@@ -10,6 +10,7 @@ import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.migration.execution.run.PollCache;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.TestStreams;
@@ -102,7 +103,8 @@ public final class ReferenceTopology implements KubernetesClients {
                 JsonNotes.empty(),
                 TestProofs.EVERYTHING,
                 WindDown.notRequested(),
-                new TestStreams());
+                new TestStreams(),
+                PollCache.NONE);
     }
 
     private void addOperators(String context, boolean isControlPlane) {

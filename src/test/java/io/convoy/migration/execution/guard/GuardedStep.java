@@ -5,6 +5,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.checks.TestChecks;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.PollCache;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
@@ -65,7 +66,8 @@ public final class GuardedStep {
                 notes,
                 TestProofs.EVERYTHING,
                 WindDown.notRequested(),
-                new TestStreams());
+                new TestStreams(),
+                PollCache.NONE);
     }
 
     /** Checks the guards as the engine does, and returns empty if it would call the step's handler. */

@@ -164,7 +164,8 @@ public final class StepDriver {
                 notes,
                 TestProofs.EVERYTHING,
                 WindDown.notRequested(),
-                streams);
+                streams,
+                PollCache.NONE);
         JsonStepMemory jsonMemory = new JsonStepMemory(memory);
         try {
             lastOutcome = handler.advance(
