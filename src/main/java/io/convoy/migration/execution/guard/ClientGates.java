@@ -6,6 +6,7 @@ import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.Transience;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
@@ -38,7 +39,18 @@ public class ClientGates {
     private static final String CLOSED = "The gate is closed: ";
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
+    private static final NoteKey<Opening> OPENING_KEY = new NoteKey<>("gates/start-opening", Opening.class);
+
     private final Checks checks;
+
+    /** The epoch of the poll that has opened a start gate, and left the webhook's first call to the next poll. */
+    record Opening(long epoch) {
+
+        /** That poll's outcome and the next claim each raise the epoch by one. So would a lost poll between them. */
+        boolean directlyPrecedes(Attempt attempt) {
+            return attempt.epoch() == epoch + 2;
+        }
+    }
 
     public ClientGates(Checks checks) {
         this.checks = checks;
@@ -60,7 +72,7 @@ public class ClientGates {
         Optional<Outcome> closed = bound.filter(found -> found.areClientsStopping(gate.get(), context))
                         .isPresent()
                 ? Optional.empty()
-                : findClosure(gate.get(), wasOpen, attempt, position, context);
+                : findClosure(gate.get(), mayHaveAsked(attempt, context), attempt, position, context);
         if (wasOpen
                 && InterruptionCause.CLOSED_GATE.selectMode(gate.get().step().workToWindDown()) == PollMode.WIND_DOWN) {
             closed.map(ClientGates::toInterruption).ifPresent(context.windDown()::request);
@@ -70,14 +82,17 @@ public class ClientGates {
         // The opening is stored before the handler acts, so that a failed or lost webhook call cannot leave the gate
         // recorded as one that has never asked.
         boolean opens = attempt.findGateClosure().isPresent() || (bound.isPresent() && !wasOpen);
-        // A question is asked by storing it. A fault between two polls would leave stopped clients neither asked nor
-        // free to return.
-        boolean asksStoppedClients = bound.isPresent()
-                && gate.get().action() == ClientGate.Action.START
-                && !(gate.get().step() instanceof GeneralStep.Webhook);
-        return opens && !asksStoppedClients
-                ? Optional.of(Outcome.waiting("The gate opens", Duration.ZERO))
-                : Optional.empty();
+        if (opens && bound.isPresent() && gate.get().action() == ClientGate.Action.START) {
+            // A fault before the next poll must not leave stopped clients neither asked nor free to return.
+            if (!(gate.get().step() instanceof GeneralStep.Webhook)) {
+                // A question is asked by storing it.
+                return Optional.empty();
+            }
+            if (!wasOpen) {
+                context.notes().put(OPENING_KEY, new Opening(attempt.epoch()));
+            }
+        }
+        return opens ? Optional.of(Outcome.waiting("The gate opens", Duration.ZERO)) : Optional.empty();
     }
 
     /** Returns the bound of the step's downtime. A restored run has none, because it cannot know where its clients have been. */
@@ -86,6 +101,14 @@ public class ClientGates {
                 .filter(bound -> !RestoredRecord.existsIn(context.notes())
                         && !StepObjections.isOverruled(context, new GateClosure(bound.name(), false).toObjection()))
                 .findFirst();
+    }
+
+    private static boolean mayHaveAsked(Attempt attempt, StepContext context) {
+        return wasOpen(attempt)
+                && context.notes()
+                        .find(OPENING_KEY)
+                        .filter(opening -> opening.directlyPrecedes(attempt))
+                        .isEmpty();
     }
 
     private static boolean wasOpen(Attempt attempt) {
@@ -98,12 +121,12 @@ public class ClientGates {
      * Closes the gate in a poll that ends before its proofs are checked, which would otherwise announce it as open. A poll
      * that only stores notes, and is repeated at once, leaves the gate as it is.
      */
-    public static Outcome closeUnchecked(Outcome outcome, Position position, Attempt attempt) {
+    public static Outcome closeUnchecked(Outcome outcome, Position position, StepContext context, Attempt attempt) {
         boolean isRepeatedAtOnce = outcome instanceof Outcome.Waiting wait
                 && wait.checkAgainAfter().isZero();
         Optional<GateClosure> closure = attempt.findGateClosure().or(() -> position.findClientGate()
                 .filter(gate -> !isRepeatedAtOnce)
-                .map(gate -> GateClosure.ofPrecondition(wasOpen(attempt))));
+                .map(gate -> GateClosure.ofPrecondition(mayHaveAsked(attempt, context))));
         if (closure.isEmpty()) {
             return outcome;
         }
@@ -111,7 +134,7 @@ public class ClientGates {
             return waiting.withProgress(markClosed(waiting.progress(), closure.get()));
         }
         if (outcome instanceof Outcome.Blocked blocked) {
-            return closeUnchecked(blocked.toNeedsOperator(), position, attempt);
+            return closeUnchecked(blocked.toNeedsOperator(), position, context, attempt);
         }
         return outcome instanceof Outcome.NeedsOperator asking
                 ? asking.withProgress(markClosed(asking.progress(), closure.get()))

@@ -229,7 +229,7 @@ public class Runner {
                         && context.windDown().isOnlyWatching()))
                 .flatMap(prelude -> prelude.check(position, context).stream())
                 .findFirst()
-                .map(outcome -> ClientGates.closeUnchecked(outcome, position, claimedStep.attempt()))
+                .map(outcome -> ClientGates.closeUnchecked(outcome, position, context, claimedStep.attempt()))
                 .orElseGet(() -> guards.runIfSafe(
                         claimedStep.step(),
                         position,

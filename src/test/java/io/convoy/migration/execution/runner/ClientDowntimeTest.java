@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.base.SecretReference;
 import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
@@ -30,8 +31,10 @@ import io.convoy.migration.execution.store.DriftStore;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep.Gate;
+import io.convoy.migration.plan.model.GeneralStep.Webhook;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.Undo;
 import io.convoy.program.rules.admission.HoldScope;
 import io.convoy.program.scheduling.service.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -254,6 +257,30 @@ class ClientDowntimeTest {
         assertThat(currentIndex()).isEqualTo(indexOf("start-clients"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, stop-clients", "true, start-clients"})
+    void aFaultAfterAStartWebhooksOpeningCancelsTheDowntimeUnlessALostPollMayHaveCalledIt(
+            boolean losesPoll, String nextStep) {
+        startRun("webhooks", "stop-clients");
+        poll(1);
+        rig.bounds.add(new ExceededBound());
+        poll(1);
+        assertThat(rig.state().reason()).contains("The gate opens");
+        if (losesPoll) {
+            assertThat(rig.ledger.claim(rig.runLease(), rig.clock.instant())).isPresent();
+        }
+
+        rig.proofs.add(new ScriptedProof(() -> Optional.of(RunRig.waitingOutcome())));
+        poll(1);
+
+        assertThat(currentIndex()).isEqualTo(indexOf(nextStep));
+    }
+
+    private static PlannedStep planWebhook(String id) {
+        Step call = new Webhook(new SecretReference("env:HOOK"), Optional.empty(), id);
+        return RunRig.step(id, call, Undo.by(call, "It is a test."));
+    }
+
     private void reachStartGate() {
         startRun("cassandra", "stop-clients");
         answer("stop-clients");
@@ -304,6 +331,10 @@ class ClientDowntimeTest {
             case "cassandra-without-transactions" ->
                 new AddDatacenterPlanBuilder(TestClusters.POLICY)
                         .buildPlan("fleet", TestClusters.orders(), Optional.of(TestClusters.ring()));
+            case "webhooks" ->
+                RunRig.plan(
+                        new ClusterName("orders"),
+                        List.of(planWebhook("010-stop-clients"), planWebhook("020-start-clients")));
             case "k8ssandra" -> TestK8ssandraPlans.plan(ring);
             case "mirror-maker" -> MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move());
             case "mirror-maker-with-services" ->
