@@ -147,6 +147,7 @@ public final class DowntimeProof implements ClientGateProof, DowntimeBound {
         return reason;
     }
 
+    /** Unlike the log, which keeps only each node's latest restart, this note also shows one node that restarts repeatedly. */
     private static RollingRestart observeRestarts(StepContext context) {
         NoteKey<RollingRestart> key = ROLLING_RESTART_KEY.child(context.step());
         Instant latest = LossLog.find(context.notes())
