@@ -32,8 +32,8 @@ import static io.convoy.migration.execution.guard.StepSelector.ALL_STEPS;
 import static io.convoy.migration.execution.guard.StepSelector.FROM_FIRST_GATE;
 import static io.convoy.migration.execution.guard.StepSelector.after;
 import static io.convoy.migration.execution.guard.StepSelector.at;
-import static io.convoy.migration.execution.guard.StepSelector.from;
 import static io.convoy.migration.execution.guard.StepSelector.inPlansWith;
+import static io.convoy.migration.execution.guard.StepSelector.since;
 import static java.time.Duration.ofSeconds;
 
 import io.convoy.engine.cassandra.baseline.LossWatcher;
@@ -131,7 +131,7 @@ final class CassandraChecks implements CheckTable {
                 task(RingMembersTask.class, BOTH, ALL_STEPS),
                 watcher(RunStartWatcher.class, BOTH, FIRST_STEP),
                 // The interval is below the minute between two observations of a resting run.
-                watcher(LossWatcher.class, BOTH, from(FreezeSchema.class).and(UP_TO_LAST_WITHDRAWAL))
+                watcher(LossWatcher.class, BOTH, since(FreezeSchema.class).and(UP_TO_LAST_WITHDRAWAL))
                         .every(ofSeconds(45)),
                 watcher(
                                 CheckUnusedKeyspacesHandler.class,
@@ -142,7 +142,7 @@ final class CassandraChecks implements CheckTable {
                         CheckUnusedKeyspacesHandler.class,
                         FORWARD,
                         at(ReleaseSchema.class).and(OF_ADDED_KEYSPACES)),
-                watcher(EmptyDatacenterWatcher.class, FORWARD, from(SetReplication.class))
+                watcher(EmptyDatacenterWatcher.class, FORWARD, since(SetReplication.class))
                         .every(ofSeconds(15)),
                 watcher(LostNodeWatcher.class, BOTH, ALL_STEPS),
                 watcher(NativeTransportWatcher.class, BOTH, AFTER_FIRST_GATE.and(WITH_OLD_NODES))

@@ -24,7 +24,7 @@ import static io.convoy.migration.execution.guard.StepSelector.STOP_GATES;
 import static io.convoy.migration.execution.guard.StepSelector.STOP_OR_MOVE_GATES;
 import static io.convoy.migration.execution.guard.StepSelector.after;
 import static io.convoy.migration.execution.guard.StepSelector.at;
-import static io.convoy.migration.execution.guard.StepSelector.from;
+import static io.convoy.migration.execution.guard.StepSelector.since;
 import static java.time.Duration.ofMinutes;
 
 import io.convoy.engine.kafka.applications.BacklogProof;
@@ -74,7 +74,7 @@ final class DrainOutChecks implements CheckTable {
                         LateRecordsCheck.class, FORWARD, at(LeaveGroups.class).and(after(DrainTopics.class))),
                 precondition(ApplicationProgressCheck.class, FORWARD, RELYING_ON_MOVED_CLIENTS),
                 preparation(LateTopicPreparation.class, FORWARD, at(ReadBoth.class)),
-                preparation(WriteGrantReleaser.class, FORWARD, from(CopyAccess.class)),
+                preparation(WriteGrantReleaser.class, FORWARD, since(CopyAccess.class)),
                 guard(DrainedClusterGuard.class, FORWARD, END_OF_SOURCE),
                 guard(
                         DrainedClusterGuard.class,

@@ -31,7 +31,7 @@ import static io.convoy.migration.execution.guard.StepSelector.STOP_GATES;
 import static io.convoy.migration.execution.guard.StepSelector.STOP_OR_MOVE_GATES;
 import static io.convoy.migration.execution.guard.StepSelector.after;
 import static io.convoy.migration.execution.guard.StepSelector.at;
-import static io.convoy.migration.execution.guard.StepSelector.from;
+import static io.convoy.migration.execution.guard.StepSelector.since;
 import static io.convoy.migration.execution.guard.StepSelector.upTo;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -104,7 +104,7 @@ final class MirrorMakerChecks implements CheckTable {
                 precondition(ApplicationProgressCheck.class, FORWARD, RELYING_ON_MOVED_CLIENTS),
                 preparation(LateTopicPreparation.class, FORWARD, at(ReadThere.class)),
                 precondition(RegistryTrialCheck.class, FORWARD, at(PointOfNoReturn.class)),
-                preparation(WriteGrantReleaser.class, FORWARD, from(CopyAccess.class)),
+                preparation(WriteGrantReleaser.class, FORWARD, since(CopyAccess.class)),
                 guard(
                         MirrorRollbackGuard.class,
                         BACK,
@@ -128,11 +128,11 @@ final class MirrorMakerChecks implements CheckTable {
                         GATES.and(after(MirrorTopics.class)).except(at(MoveApplications.class))),
                 bound(BacklogProof.class, FORWARD, CANCELLABLE_DOWNTIME),
                 // It deletes topics, so it comes first and gets a fresh reading of the id.
-                task(RepeatedCopyTask.class, FORWARD, from(MirrorTopics.class)).with(NEEDS_PLANNED_ID),
+                task(RepeatedCopyTask.class, FORWARD, since(MirrorTopics.class)).with(NEEDS_PLANNED_ID),
                 task(MovedOffsetTask.class, BOTH, after(TranslateGroups.class))
                         .every(ofMinutes(15))
                         .with(NEEDS_PLANNED_ID, ALSO_AT_REST),
-                task(NewTopicTask.class, FORWARD, from(MirrorTopics.class).and(upTo(RetireNodes.class)))
+                task(NewTopicTask.class, FORWARD, since(MirrorTopics.class).and(upTo(RetireNodes.class)))
                         .every(ofMinutes(1))
                         .with(NEEDS_PLANNED_ID),
                 task(LateGroupTask.class, FORWARD, AFTER_MOVE_OF_ALL_GROUPS.and(upTo(PointOfNoReturn.class)))

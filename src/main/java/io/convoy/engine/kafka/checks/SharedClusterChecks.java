@@ -16,8 +16,8 @@ import static io.convoy.migration.execution.guard.StepSelector.GATES;
 import static io.convoy.migration.execution.guard.StepSelector.after;
 import static io.convoy.migration.execution.guard.StepSelector.at;
 import static io.convoy.migration.execution.guard.StepSelector.before;
-import static io.convoy.migration.execution.guard.StepSelector.from;
 import static io.convoy.migration.execution.guard.StepSelector.inPlansWith;
+import static io.convoy.migration.execution.guard.StepSelector.since;
 import static io.convoy.migration.execution.guard.StepSelector.upTo;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -74,7 +74,7 @@ final class SharedClusterChecks implements CheckTable {
                 guard(HiddenTopicsGuard.class, BOTH, at(LeaveBrokers.class).or(DELETION_OF_BROKERS)),
                 task(LateReplicaTask.class, FORWARD, after(MovePartitions.class).and(before(RetireNodes.class)))
                         .every(ofSeconds(3), ofMillis(1), "replica"),
-                watcher(BrokerMembersWatcher.class, BOTH, from(PointOfNoReturn.class)),
+                watcher(BrokerMembersWatcher.class, BOTH, since(PointOfNoReturn.class)),
                 watcher(
                                 RestingCutoverWatcher.class,
                                 FORWARD,

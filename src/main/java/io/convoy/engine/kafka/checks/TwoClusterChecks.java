@@ -16,7 +16,7 @@ import static io.convoy.migration.execution.guard.StepSelector.GATES;
 import static io.convoy.migration.execution.guard.StepSelector.after;
 import static io.convoy.migration.execution.guard.StepSelector.at;
 import static io.convoy.migration.execution.guard.StepSelector.before;
-import static io.convoy.migration.execution.guard.StepSelector.from;
+import static io.convoy.migration.execution.guard.StepSelector.since;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
@@ -83,8 +83,8 @@ final class TwoClusterChecks implements CheckTable {
                         FORWARD,
                         at(PointOfNoReturn.class, LeaveSource.class).and(WITH_KEPT_SOURCE)),
                 precondition(PositionRecorder.class, BOTH, after(MakeTopics.class)),
-                identity(DestinationIdentity.class, BOTH, from(MakeTopics.class)),
-                watcher(ProgressWatcher.class, FORWARD, from(MakeTopics.class).and(before(RetireNodes.class)))
+                identity(DestinationIdentity.class, BOTH, since(MakeTopics.class)),
+                watcher(ProgressWatcher.class, FORWARD, since(MakeTopics.class).and(before(RetireNodes.class)))
                         .every(ofSeconds(15), ofMillis(2), "partition"));
     }
 }

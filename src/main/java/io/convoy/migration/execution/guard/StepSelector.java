@@ -51,7 +51,7 @@ public record StepSelector(String text, Set<Class<?>> types, Predicate<Position>
     }
 
     /** Selects the first step of this type and all later ones. */
-    public static StepSelector from(Class<? extends Step> type) {
+    public static StepSelector since(Class<? extends Step> type) {
         return where(
                 "from " + quote(type),
                 position -> position.startedSteps(type).findAny().isPresent());
@@ -64,7 +64,7 @@ public record StepSelector(String text, Set<Class<?>> types, Predicate<Position>
     }
 
     public static StepSelector before(Class<? extends Step> type) {
-        return where("before " + quote(type), from(type).test.negate());
+        return where("before " + quote(type), since(type).test.negate());
     }
 
     /** Selects the first step of this type and all earlier ones. */

@@ -47,7 +47,7 @@ public final class TestChecks implements Checks {
             STRATEGIES.stream().collect(Collectors.toMap(name -> name, name -> CheckTables.listRows(TABLES, name)));
 
     private final Map<Class<?>, Check> listed = new HashMap<>();
-    private final Map<CheckRow, Check> unlisted = new IdentityHashMap<>();
+    private final IdentityHashMap<CheckRow, Check> unlisted = new IdentityHashMap<>();
     private final List<CheckRow> addedRows = new ArrayList<>();
 
     private TestChecks(List<? extends Check> checks) {
