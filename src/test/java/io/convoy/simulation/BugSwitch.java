@@ -9,7 +9,10 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** Begins a method with {@code if (PlantedBug.isActive(method, result)) return result;} for each bug that names it. */
+/**
+ * Begins a method with {@code if (PlantedBug.isActive(method, result)) return result;} for each bug that names it, and passes the result
+ * of each named call through {@link WrongResults}.
+ */
 final class BugSwitch extends MethodVisitor {
 
     private static final String OUTCOME = "io/convoy/migration/execution/run/Outcome";
@@ -21,9 +24,13 @@ final class BugSwitch extends MethodVisitor {
     private final String method;
     private final String descriptor;
 
+    /** The calls of a lambda count as those of its method. */
+    private final String caller;
+
     BugSwitch(MethodVisitor next, String owner, String name, String descriptor) {
         super(Opcodes.ASM9, next);
-        this.method = owner.substring(owner.lastIndexOf('/') + 1) + "." + name;
+        this.method = nameMethod(owner, name);
+        this.caller = name.startsWith("lambda$") ? nameMethod(owner, name.split("\\$", -1)[1]) : method;
         this.descriptor = descriptor;
     }
 
@@ -48,6 +55,30 @@ final class BugSwitch extends MethodVisitor {
             visitFrame(Opcodes.F_SAME, 0, null, 0, null);
             // The original code may begin with a frame, and two frames cannot share an instruction.
             visitInsn(Opcodes.NOP);
+        }
+    }
+
+    private static String nameMethod(String owner, String name) {
+        return owner.substring(owner.lastIndexOf('/') + 1) + "." + name;
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String owner, String name, String callDescriptor, boolean isInterface) {
+        super.visitMethodInsn(opcode, owner, name, callDescriptor, isInterface);
+        String call = caller + ">" + nameMethod(owner, name);
+        if (RESULTS_BY_METHOD.containsKey(call)) {
+            Type result = Type.getReturnType(callDescriptor);
+            Type passed = result.getSort() == Type.OBJECT ? Type.getType(Object.class) : result;
+            visitLdcInsn(call);
+            super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC,
+                    Type.getInternalName(WrongResults.class),
+                    "change",
+                    Type.getMethodDescriptor(passed, passed, Type.getType(String.class)),
+                    false);
+            if (!passed.equals(result)) {
+                visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());
+            }
         }
     }
 
@@ -77,6 +108,6 @@ final class BugSwitch extends MethodVisitor {
 
     @Override
     public void visitMaxs(int maxStack, int maxLocals) {
-        super.visitMaxs(Math.max(2, maxStack), maxLocals);
+        super.visitMaxs(maxStack + 2, maxLocals);
     }
 }

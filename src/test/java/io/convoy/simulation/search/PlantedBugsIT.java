@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.simulation.OnVirtualTime;
 import io.convoy.simulation.PlantedBug;
+import io.convoy.simulation.WrongResults;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the simulator: for each planted bug, a scenario that otherwise passes must break an invariant. */
+/** Tests the simulator: for each planted bug, a scenario that otherwise passes must break an invariant, unless a second guard is named. */
 @Tag("nightly")
 @ExtendWith(OnVirtualTime.class)
 class PlantedBugsIT {
@@ -31,19 +30,25 @@ class PlantedBugsIT {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    void anInvariantCatches(String name) throws IOException {
+    void anInvariantOrASecondGuardCatches(String name) throws IOException {
         PlantedBug bug = PlantedBug.listAll().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        Strategy strategy = Strategy.named(bug.strategy());
-
-        Scenario witness = bug.witness().matches("\\d+")
-                ? ScenarioGenerator.generate(strategy, Long.parseLong(bug.witness()))
-                : Scenario.parse(Files.readString(Path.of("src/test/resources/simulation/regressions", bug.witness())));
+        Scenario witness = Scenario.parse(bug.readWitness());
+        if (bug.secondGuard().isPresent()) {
+            assertThat(bug.runWith(() -> Simulation.run(witness)).violation())
+                    .as(bug.secondGuard().get())
+                    .isEmpty();
+            assertThat(WrongResults.hasChangedAny())
+                    .as("the witness triggers the bug")
+                    .isTrue();
+            return;
+        }
         Optional<Simulation.Result> caught = Stream.concat(
                         Stream.of(witness),
-                        LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> ScenarioGenerator.generate(strategy, seed)))
+                        LongStream.rangeClosed(1, SEEDS)
+                                .mapToObj(seed -> ScenarioGenerator.generate(witness.strategy(), seed)))
                 .map(scenario -> bug.runWith(() -> Simulation.run(scenario)))
                 .filter(result -> result.violation().isPresent() && !result.hasSymptom(Violation.CRASH))
                 .filter(result -> Simulation.run(result.scenario()).violation().isEmpty())

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.simulation.twoclusters;
 import static io.convoy.simulation.search.Fault.DURATION;
 
 import io.convoy.migration.execution.applications.ApplicationRow;
+import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Chosen;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -66,8 +68,9 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
         return List.of(Fault.of("lag", chosen -> interrupt(chosen, client -> client.lag), READER, LAG_TIME));
     }
 
-    List<Fault> listScripted() {
+    List<Fault> listScripted(ConvoyLink link) {
         return List.of(
+                Fault.of("read-during-transfer", chosen -> readDuringNextCommit(link)),
                 Fault.of("keep-defaults", chosen -> estate.clients.forEach(client -> client.keepsDefaults = true)),
                 Fault.of(
                         "huge-record",
@@ -88,6 +91,21 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
                         chosen -> commitInSource(
                                 estate.findClient(chosen.text(CLIENT)).orElseThrow()),
                         CLIENT));
+    }
+
+    /** A stopped consumer runs once more, between Convoy's reading of its offsets and the end of their commit. */
+    private void readDuringNextCommit(ConvoyLink link) {
+        Client reader = estate.findClient("mail").orElseThrow();
+        AtomicBoolean isPending = new AtomicBoolean(true);
+        link.observeChanges(change -> {
+            if (change.startsWith("commits ") && reader.readsFrom.isEmpty() && isPending.getAndSet(false)) {
+                workload.write(estate.findClient("shop").orElseThrow(), 1);
+                reader.readOnly(List.of(estate.source));
+                workload.read(reader);
+                reader.readOnly(List.of());
+                workload.read(reader);
+            }
+        });
     }
 
     /** A forgotten instance reads with {@code assign()}, so its group has no member. */

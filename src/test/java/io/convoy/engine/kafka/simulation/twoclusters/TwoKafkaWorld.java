@@ -152,7 +152,7 @@ final class TwoKafkaWorld implements World {
     @Override
     public List<Fault> listScriptedFaults() {
         return Stream.of(
-                        new ClientFaults(estate, workload, requireNonNull(owners)).listScripted(),
+                        new ClientFaults(estate, workload, requireNonNull(owners)).listScripted(link),
                         new WorkerChanges(estate.options, beans).list())
                 .flatMap(List::stream)
                 .toList();
