@@ -18,6 +18,7 @@ import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepTrait;
 import io.convoy.migration.schema.permits.InMemorySchemaTables;
 import java.time.Clock;
@@ -305,7 +306,7 @@ public final class LongMove {
         if (leftToConvoy.contains(step.id())) {
             return PATIENCE;
         }
-        return step.apply().waitsForOperator()
+        return takesAnswer(step.apply())
                 ? max(
                         ANSWER_DELAY_IN_DOWNTIME,
                         answerDelay.minus(since(firstAskedAt.computeIfAbsent(step.id(), key -> VirtualTime.now()))))
@@ -378,11 +379,13 @@ public final class LongMove {
         return convoy.state()
                 .currentDirection()
                 .selectStep(step)
-                .filter(current -> current.waitsForOperator()
-                        || current.traits()
-                                .find(StepTrait.SwitchesService.class)
-                                .isPresent())
+                .filter(LongMove::takesAnswer)
                 .isPresent();
+    }
+
+    private static boolean takesAnswer(Step step) {
+        return step.waitsForOperator()
+                || step.traits().find(StepTrait.SwitchesService.class).isPresent();
     }
 
     private void require(boolean condition, String problem) {

@@ -6,7 +6,10 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.simulation.OnVirtualTime;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,6 +88,21 @@ class FixedSeedsTest {
                     .filteredOn(text -> text.contains(SimulatedConvoy.HOLD_REASON))
                     .hasSizeGreaterThan(steps.size() / 2);
         });
+    }
+
+    @Test
+    void aTallyCountsEndsAndExemptionsAndNamesWhatWasNotReached() {
+        Tally tally = new Tally();
+        Stream.of("at cutover: power-failure link=slow", "at freeze-schema: rollback")
+                .forEach(event -> tally.add(
+                        Simulation.run(Scenario.parse("cassandra-add-datacenter seed 1 gigabytes=1\n" + event))));
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+        tally.print(new PrintStream(printed, true, StandardCharsets.UTF_8));
+
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .contains("ROLLED_BACK=1", "SUCCEEDED=1", "destroyed-by-fault=1", "Webhook", "Gate after Gate")
+                .doesNotContain("RetireNodes");
     }
 
     @Test

@@ -59,7 +59,7 @@ public class RestoredRuns {
         String reason = run.state().reason();
         return "Convoy was restored from a backup of " + backupTime + ", and the cluster may have changed since."
                 + " Retry or roll back only if the cluster is still at this step; otherwise abandon the run."
-                + " Convoy cannot undo later changes, so check throttles, stream limits and where clients connect yourself."
+                + " Convoy cannot undo later changes, so check throttles, stream limits, Reaper's schedules and where clients connect yourself."
                 + " At the backup the run was " + run.state().word() + (reason.isEmpty() ? "" : ": " + reason);
     }
 }

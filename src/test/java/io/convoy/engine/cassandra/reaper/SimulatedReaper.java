@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.common.base.Json;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.simulation.Beans;
+import io.convoy.simulation.ChangeCounter;
 import io.convoy.simulation.ConvoyLink;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +21,10 @@ public final class SimulatedReaper {
 
     private static @Nullable SimulatedReaper current;
 
-    /** Belongs to Convoy's backups, so that it falls behind in a restore. */
-    private static final class KnownChanges {
-        int count;
-    }
-
-    private final KnownChanges known = new KnownChanges();
+    private final ChangeCounter changes = new ChangeCounter();
     private final ConvoyLink link;
     private String state = "ABSENT";
-    private int changes;
+
     private String seed = "127.0.1.1";
 
     public SimulatedReaper(ConvoyLink link) {
@@ -36,7 +32,7 @@ public final class SimulatedReaper {
     }
 
     public static void serve(SimulatedReaper reaper, Beans beans) {
-        beans.putStore(KnownChanges.class, reaper.known);
+        reaper.changes.addToBackups(beans);
         current = reaper;
         reaper.state = "ACTIVE";
     }
@@ -47,7 +43,7 @@ public final class SimulatedReaper {
 
     /** Returns whether Convoy was restored from a backup that precedes a pause or a resumption. */
     public boolean hasForgottenChange() {
-        return known.count < changes;
+        return changes.isAnyForgotten();
     }
 
     public boolean isPaused() {
@@ -79,8 +75,7 @@ public final class SimulatedReaper {
         switch (parts[0]) {
             case "/repair_schedule/weekly?state" -> {
                 reaper.state = parts[1];
-                reaper.changes++;
-                reaper.known.count++;
+                reaper.changes.increment();
             }
             case "/cluster/orders?seedHost" -> reaper.seed = parts[1];
             default -> throw new AssertionError("The simulated Reaper has no " + path);

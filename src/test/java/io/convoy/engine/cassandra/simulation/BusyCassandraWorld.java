@@ -93,6 +93,7 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
         beans.put(PortProbe.class, (address, port) -> simulated.probe(address));
 
         beans.putStore(Leases.class, new InMemoryLeases());
+        simulated.transactions.downtimes.addToBackups(beans);
         simulated.allowance.isOutOfTime = 2 * shape.bytesPerNode() / Repairs.VALIDATION_BYTES_PER_SECOND
                 > VerifyDatacenter.PASS_BUDGET.toSeconds();
         beans.putPerProcess(StatusProbe.class, () -> beans.get(CassandraStatusProbe.class));

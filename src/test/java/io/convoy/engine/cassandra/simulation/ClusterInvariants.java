@@ -26,7 +26,7 @@ final class ClusterInvariants {
     private final DroppingJob job;
     private final Duration longestFreeze;
     private final boolean keepsOldData;
-    private Instant disturbedAt = VirtualTime.now();
+    private Instant disturbedAt = Instant.EPOCH;
     private Instant unfrozenAt = VirtualTime.now();
 
     ClusterInvariants(SimulatedCluster cluster, DroppingJob job, Cluster entry) {

@@ -130,13 +130,22 @@ final class DataInvariants {
     private boolean isOvertakenUnderClients(SampleRow row, Cell deletion, Application application) {
         Set<String> datacenters = datacentersAtDeletion.get(deletion);
         return datacenters != null
-                && datacenters.stream()
-                        .allMatch(datacenter -> listDatacenters(row).contains(datacenter)
-                                || isWithdrawalUnrelated(datacenter, row, deletion, application))
                 && !deletion.isOlderThan(VirtualTime.since(application.movedAt))
                 && ring.listReplicas(row, application.datacenter).stream()
                         .anyMatch(replica -> cluster.hints.staleDeliveries.contains(
-                                new Hints.StaleDelivery(replica, row.readOn(replica), deletion)));
+                                new Hints.StaleDelivery(replica, row.readOn(replica), deletion)))
+                && (datacenters.stream()
+                                .allMatch(datacenter -> listDatacenters(row).contains(datacenter)
+                                        || isWithdrawalUnrelated(datacenter, row, deletion, application))
+                        || Exemption.OVERTAKEN_BESIDE_STAYING.applyIf(
+                                isLeftToRegularRepair(row, deletion, application)));
+    }
+
+    /** What a staying datacenter and the other clients' one miss of each other needs the cluster's own repair, as without a move. */
+    private boolean isLeftToRegularRepair(SampleRow row, Cell deletion, Application application) {
+        boolean isStaying = application.datacenter.equals(Server.STAYING_DATACENTER);
+        return ring.listReplicas(row.table.keyspace(), row.token).stream()
+                .anyMatch(replica -> replica.isStaying() != isStaying && has(replica, row, deletion, Instant.MAX));
     }
 
     /** Another pair's withdrawal may come first while the deletion exists. The clients' own pair must then be repaired before its turn. */

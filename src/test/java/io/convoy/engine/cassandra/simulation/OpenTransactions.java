@@ -2,6 +2,8 @@ package io.convoy.engine.cassandra.simulation;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import io.convoy.simulation.ChangeCounter;
+import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,8 @@ import java.util.Map;
  */
 final class OpenTransactions {
 
+    final ChangeCounter downtimes = new ChangeCounter();
+
     private final SimulatedCluster cluster;
     private final SetMultimap<String, SampleRow> byDatacenter = LinkedHashMultimap.create();
 
@@ -21,6 +25,7 @@ final class OpenTransactions {
 
     /** Any row may be affected, so every sample row is. */
     void interrupt(String datacenter) {
+        downtimes.increment();
         cluster.rows
                 .listAll()
                 .filter(row -> row.table.hasTransactions())
@@ -40,7 +45,9 @@ final class OpenTransactions {
     void checkStart(String from, String to) {
         List<SampleRow> open =
                 byDatacenter.get(from).stream().filter(cluster.rows::exists).toList();
-        if (!from.equals(to) && !open.isEmpty()) {
+        if (!from.equals(to)
+                && !open.isEmpty()
+                && !Exemption.FORGOTTEN_DOWNTIME.applyIf(to.startsWith("old") && downtimes.isAnyForgotten())) {
             throw Invariant.INTEGRITY.violated(
                     "open-transaction",
                     "clients start on " + to + ", but " + from + " has not finished the transaction of " + open.get(0));

@@ -77,6 +77,7 @@ final class StayingWorkload {
     private boolean isForbidden(String change) {
         return change.contains(" in " + source)
                 && !change.startsWith("limits ")
+                && !change.startsWith("calls the webhook")
                 && !(change.startsWith("commits ")
                         && estate.stayingTopics.keySet().stream().noneMatch(change::contains));
     }
