@@ -46,9 +46,8 @@ final class Manifests {
                         : ""));
     }
 
-    static Map<String, Object> customise(Map<String, Object> cluster) {
+    static Map<String, Object> addConfigMap(Map<String, Object> cluster) {
         return MergePatch.apply(cluster, parse("""
-                metadata: {labels: {team: shop}}
                 spec: {cassandra: {extraVolumes: {volumes: [{name: logging, configMap: {name: %s}}]}}}
                 """.formatted(CONFIG_MAP)));
     }

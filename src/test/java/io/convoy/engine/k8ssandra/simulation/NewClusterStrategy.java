@@ -38,7 +38,7 @@ public final class NewClusterStrategy implements Strategy {
     static final Choice TRANSACTIONS = Choice.of("transactions", "no", "no", "no", "no", "yes");
     private static final Choice WEBHOOKS = Choice.of("datacenter-webhooks", "yes", "no");
 
-    /** The old cluster has a label of its owners, and its pods use a ConfigMap. */
+    /** The pods use a ConfigMap, which must be copied. */
     private static final Choice CUSTOMISED = Choice.ofRare("customised", "no", "yes", 12);
 
     /** Only stored plans of earlier releases have these steps. */
@@ -109,7 +109,7 @@ public final class NewClusterStrategy implements Strategy {
             if (options.is(CUSTOMISED, "yes")) {
                 oldSite.planes.forEach(plane -> plane.api.apply(
                         ResourceKind.CONFIG_MAP, Manifests.CONFIG_MAP, Map.of("data", Map.of("level", "INFO"))));
-                manifest = Manifests.customise(manifest);
+                manifest = Manifests.addConfigMap(manifest);
             }
             oldSite.adopt(manifest);
             oldSite.planes.forEach(plane -> plane.requiresDatacenterWebhook = options.is(WEBHOOKS, "yes"));
