@@ -24,6 +24,13 @@ final class InMemoryAmendments {
         return Optional.ofNullable(plans.get(run.planDigest()));
     }
 
+    /** Stores the plan of the next run, which has no amendments yet. */
+    void beginRun(Digest digest, ChangePlan plan) {
+        amendments.clear();
+        request = Optional.empty();
+        plans.put(digest, plan);
+    }
+
     void insert(Amendment amendment, ChangePlan plan) {
         amendments.add(amendment);
         plans.put(amendment.proposal().plan(), plan);

@@ -53,6 +53,7 @@ final class InMemoryProgram {
         beans.put(InMemoryProgram.class, this);
         InMemoryAmendments amendments = new InMemoryAmendments();
         beans.standIn(AmendmentStore.class, amendments);
+        beans.put(InMemoryAmendments.class, amendments);
         beans.standIn(LatencyStore.class, new HealthyLatencies());
         // The program has no readiness controls.
         beans.put(StartCondition.class, Stubs.create(StartCondition.class, (method, arguments) -> Optional.empty()));

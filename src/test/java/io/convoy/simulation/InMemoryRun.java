@@ -48,6 +48,8 @@ final class InMemoryRun implements RunTriggers {
     private final NavigableMap<String, String> notes = new TreeMap<>();
     private final Map<ConfirmationStore.GateId, Answer> answers = new HashMap<>();
     private final List<RunLogLine> log = new ArrayList<>();
+    private final Map<RunId, Run> earlierRuns = new LinkedHashMap<>();
+    private final Map<RunId, NavigableMap<String, String>> earlierNotes = new HashMap<>();
     private Optional<Run> run = Optional.empty();
     private List<Difference> observedDrift = List.of();
     private List<Difference> unreportedDrift = List.of();
@@ -79,8 +81,25 @@ final class InMemoryRun implements RunTriggers {
         run = Optional.of(created);
     }
 
+    /** Makes room for the next run. Of the one that has ended, only the state and the notes stay readable. */
+    void archive() {
+        earlierRuns.put(current().id(), current());
+        earlierNotes.put(current().id(), new TreeMap<>(notes));
+        Stream.of(attempts, memories, notes, answers).forEach(Map::clear);
+        observedDrift = List.of();
+        unreportedDrift = List.of();
+        reportedDrift = List.of();
+        acceptedDrift = List.of();
+        request = Optional.empty();
+    }
+
     Optional<Run> findRun(RunId id) {
-        return run;
+        return Optional.ofNullable(earlierRuns.get(id)).or(() -> run);
+    }
+
+    Optional<Run> findLatestEndedRun(ClusterName cluster) {
+        return run.filter(found -> found.state().isFinal())
+                .or(() -> earlierRuns.values().stream().reduce((earlier, later) -> later));
     }
 
     Optional<Run> rereadRun(RunId id) {
@@ -106,7 +125,7 @@ final class InMemoryRun implements RunTriggers {
     }
 
     boolean lockIfActive(RunId id) {
-        return !current().state().isFinal();
+        return !findRun(id).orElseThrow().state().isFinal();
     }
 
     Run writeState(Run old, RunState state, Instant now) {
@@ -190,12 +209,14 @@ final class InMemoryRun implements RunTriggers {
     }
 
     Map<String, String> readByPrefix(RunId id, String prefix) {
-        return notes.subMap(prefix, prefix + Character.MAX_VALUE);
+        return earlierNotes.getOrDefault(id, notes).subMap(prefix, prefix + Character.MAX_VALUE);
     }
 
     <N extends Record> List<N> listByCluster(ClusterName cluster, List<NoteKey<N>> keys) {
-        JsonNotes stored = new JsonNotes(prefix -> readByPrefix(current().id(), prefix));
-        return keys.stream().flatMap(key -> stored.find(key).stream()).toList();
+        return Stream.concat(earlierRuns.keySet().stream(), Stream.of(current().id()))
+                .map(id -> new JsonNotes(prefix -> readByPrefix(id, prefix)))
+                .flatMap(stored -> keys.stream().flatMap(key -> stored.find(key).stream()))
+                .toList();
     }
 
     void save(RunId id, JsonNotes changed) {

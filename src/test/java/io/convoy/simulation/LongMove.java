@@ -5,7 +5,6 @@ import static io.convoy.simulation.VirtualTime.since;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.CharMatcher;
 import io.convoy.common.base.HostResolver;
-import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.amendment.AmendmentService;
 import io.convoy.migration.execution.run.Attempt;
@@ -14,6 +13,7 @@ import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.GeneralStep;
@@ -64,7 +64,6 @@ public final class LongMove {
     private final LongMoveWorld world;
     private final InMemoryRun tables;
     private final Duration answerDelay;
-    private final RunId id;
     private final Map<PlannedStep, Duration> workingTimes = new LinkedHashMap<>();
     private final Map<StepId, PlannedStep> firstVersions = new HashMap<>();
     private final Map<StepId, Instant> firstAskedAt = new HashMap<>();
@@ -130,7 +129,6 @@ public final class LongMove {
         this.world = world;
         this.tables = convoy.tables;
         this.answerDelay = answerDelay;
-        this.id = convoy.id();
         VirtualTime.every(REVIEW_INTERVAL, this::reviewAmendment);
     }
 
@@ -148,9 +146,21 @@ public final class LongMove {
                 .ifPresent(early -> convoy.submit(() -> {
                     convoy.get(Trace.class).record("the operator answers early: " + early.describe());
                     convoy.get(RunService.class)
-                            .confirmStep(id, new StepId(early.step()), "done", SimulatedConvoy.OPERATOR);
+                            .confirmStep(convoy.id(), new StepId(early.step()), "done", SimulatedConvoy.OPERATOR);
                     hasAnsweredEarly = true;
                 })));
+    }
+
+    /** Starts the next run, whose people have been asked nothing yet. */
+    public void startAgain(ChangePlan plan) {
+        convoy.startAgain(plan);
+        firstVersions.clear();
+        firstAskedAt.clear();
+        leftToConvoy.clear();
+        question = null;
+        hasAnsweredEarly = false;
+        stoppedAt = Optional.empty();
+        wakeUp();
     }
 
     public boolean hasAnsweredEarly() {
@@ -195,14 +205,14 @@ public final class LongMove {
     /** An approval is refused if the cluster has changed again, so the reviewer comes back later. */
     private void reviewAmendment() {
         convoy.get(AmendmentService.class)
-                .findPending(id)
+                .findPending(convoy.id())
                 .filter(amendment -> convoy.isUp()
                         && !convoy.state().isFinal()
                         && since(amendment.proposedAt()).compareTo(answerDelay) >= 0)
                 .ifPresent(amendment -> convoy.submit(() -> {
                     convoy.get(Trace.class).record("the operator approves amendment " + amendment.number());
                     convoy.get(AmendmentService.class)
-                            .approve(id, amendment.number(), amendment.digest(), "", SimulatedConvoy.OPERATOR);
+                            .approve(convoy.id(), amendment.number(), amendment.digest(), "", SimulatedConvoy.OPERATOR);
                 }));
     }
 
@@ -230,9 +240,10 @@ public final class LongMove {
             answer(step);
         }
         Question asked = question;
-        boolean awaitsApproval =
-                attempt.get().findRequest(tables.current().state()).isPresent()
-                        && convoy.get(AmendmentService.class).findPending(id).isPresent();
+        boolean awaitsApproval = attempt.get()
+                        .findRequest(tables.current().state())
+                        .isPresent()
+                && convoy.get(AmendmentService.class).findPending(convoy.id()).isPresent();
         VirtualTime.advanceTo(() -> tables.nextPollAt);
         workingTimes.merge(step, asked == null && !awaitsApproval ? since(start) : Duration.ZERO, Duration::plus);
         if (asked != null) {
@@ -287,7 +298,7 @@ public final class LongMove {
             VirtualTime.after(findAnswerDelay(step), () -> {
                 // Polls have been left out, so the question may be outdated. It is answered after the next one.
                 asked.isAnswerDue = true;
-                tables.wakeUp(id);
+                tables.wakeUp(convoy.id());
             });
         } else if (!isAsking && question != null) {
             if (!step.apply().waitsForOperator()) {
@@ -331,9 +342,10 @@ public final class LongMove {
                     .requiredName()
                     .map(StepId::new)
                     .orElse(step.id());
-            convoy.submit(() -> convoy.get(RunService.class).confirmStep(id, name, "done", SimulatedConvoy.OPERATOR));
+            convoy.submit(() ->
+                    convoy.get(RunService.class).confirmStep(convoy.id(), name, "done", SimulatedConvoy.OPERATOR));
         }
-        tables.wakeUp(id);
+        tables.wakeUp(convoy.id());
         ClientDowntime.findAt(position.plan().steps(), position.step()).ifPresent(downtime -> {
             Instant stop = stoppedAt.orElse(VirtualTime.now());
             longestDowntime = max(longestDowntime, since(stop));

@@ -87,11 +87,13 @@ public interface RunStoresContract extends StoreFixture {
                 .isEmpty();
         assertThat(runs().listActiveRuns()).contains(active);
         assertThat(runs().lockIfActive(RUN)).isTrue();
+        assertThat(runs().findLatestEndedRun(CLUSTER)).isEmpty();
 
         Run ended = runs().writeState(active, new RunState.Succeeded(), NOON);
         assertThat(runs().findActiveRun(CLUSTER)).isEmpty();
         assertThat(runs().listActiveRuns()).doesNotContain(ended);
         assertThat(runs().lockIfActive(RUN)).isFalse();
+        assertThat(runs().findLatestEndedRun(CLUSTER)).contains(ended);
         assertThat(runs().listSucceededRuns(10_000)).contains(ended);
     }
 

@@ -22,6 +22,7 @@ import io.convoy.migration.execution.runner.Runner;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.triggers.FiredTrigger;
+import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.schema.freeze.FreezeReconciler;
 import io.convoy.program.rules.admission.Hold;
@@ -208,6 +209,16 @@ public final class SimulatedConvoy {
     /** Kills the server when its next change has reached the cluster, and before it can store anything more. */
     public void killAfterNextChange(Duration downtime) {
         pendingKill = Optional.of(downtime);
+    }
+
+    /** Starts another run, after the last one has ended. The server restarts first, so that only the database connects the two. */
+    public void startAgain(ChangePlan plan) {
+        beans.restart();
+        int revision = run().planRevision() + 1;
+        Digest digest = Digest.of("plan " + revision);
+        tables.archive();
+        get(InMemoryAmendments.class).beginRun(digest, plan);
+        get(RunService.class).start(plan.cluster(), "all", revision, digest, OPERATOR);
     }
 
     public Backup backUp() {

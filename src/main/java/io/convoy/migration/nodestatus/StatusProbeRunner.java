@@ -32,7 +32,6 @@ class StatusProbeRunner {
     private final ProbeResultWriter writer;
     private final NodeStatusConfig config;
     private final UnfilledDatacenters unfilled;
-    private final AbandonedRemovals removals;
     private final UnfinishedMoves moves;
     private final KeyedTasks<ClusterName> tasks;
 
@@ -47,11 +46,9 @@ class StatusProbeRunner {
             ProbeResultWriter writer,
             NodeStatusConfig config,
             UnfilledDatacenters unfilled,
-            AbandonedRemovals removals,
             UnfinishedMoves moves,
             KeyedTasksFactory tasksFactory) {
         this.unfilled = unfilled;
-        this.removals = removals;
         this.moves = moves;
         this.probes = probes;
         this.evaluator = evaluator;
@@ -132,7 +129,9 @@ class StatusProbeRunner {
                     isMoving ? unfilled.markUnfilled(cluster, nodes) : nodes,
                     Optional.empty(),
                     probe.isSimulation(),
-                    isMoving ? removals.findSchemaObstacle(cluster, probe) : Optional.empty());
+                    isMoving && moves.hasAbandonedRun(cluster.name())
+                            ? probe.findUnfinishedRemoval(cluster)
+                            : Optional.empty());
         } catch (RuntimeException e) {
             LOG.debugf(e, "Convoy could not check cluster %s", cluster.name());
             return ProbeResult.failed(cluster, startedAt, String.valueOf(e.getMessage()));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A real Kafka cluster with a static quorum is moved by a whole Convoy, from the inventory file on, which is killed meanwhile. */
+/** A real Kafka cluster with a static quorum is moved by a whole Convoy, from the inventory file on, which is killed meanwhile. A second run finishes the move. */
 @Timeout(900)
 @Tag("nightly")
 class KilledConvoyKafkaIT {
@@ -61,12 +61,16 @@ class KilledConvoyKafkaIT {
     void theMoveContinuesWithoutRecordLossAfterConvoyIsKilled() throws IOException {
         convoy.approvePlan(convoy.createPlan());
         convoy.startWave("kafka");
-        String run = convoy.awaitRunId(1);
-        convoy.confirmNewBrokers(run);
+        String first = convoy.awaitRunId(1);
+        convoy.confirmNewBrokers(first);
         convoy.awaitStep(
-                run, "move-partitions", step -> step.at("/progress/fraction").asDouble() > 0.1);
+                first, "move-partitions", step -> step.at("/progress/fraction").asDouble() > 0.1);
         convoy.kill();
         convoy.restart();
+        JsonNode abandoned = convoy.awaitStep(first, "leave-clients", step -> true);
+        assertThat(abandoned.path("steps").findValuesAsText("kind")).contains("upgrade-quorum");
+        String run = convoy.abandonAndPlanAgain(first);
+        convoy.confirmNewBrokers(run);
 
         convoy.awaitStep(run, "leave-clients", step -> detail(step).contains("consumer-witness-"));
         witness.cutOver(TestKafka.DESTINATION.bootstrapServers());
@@ -79,7 +83,7 @@ class KilledConvoyKafkaIT {
         assertThat(end.path("state").asText()).isEqualTo("SUCCEEDED");
         assertThat(TestConvoy.streamItems(end.path("steps"))
                         .map(step -> step.path("kind").asText()))
-                .contains("upgrade-quorum", "move-controllers");
+                .contains("move-controllers");
         assertThat(convoy.isAuditIntact()).isTrue();
         await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
                         TestConvoy.streamItems(convoy.readStatus().path("nodes"))

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * A cluster of Cassandra 4.1 without authentication, on ports of its own and with nested settings, moves with no credentials at all.
- * Its new node starts from nothing but the order.
+ * Its new node starts from nothing but the order. The first run is abandoned at its cutover.
  */
 @Timeout(900)
 @Tag("nightly")
@@ -111,7 +111,9 @@ class OpenClusterIT {
             assertThat(OrdersRig.canBeApproved(plan)).as("%s", plan).isTrue();
             convoy.approvePlan(plan);
             convoy.startWave("open");
-            String run = convoy.awaitRunId(1);
+            String first = convoy.awaitRunId(1);
+            convoy.awaitStep(first, "gate", step -> true);
+            String run = convoy.abandonAndPlanAgain(first);
             convoy.confirmCurrentStep(run, convoy.awaitStep(run, "gate", step -> true));
             convoy.confirmCurrentStep(run, convoy.awaitStep(run, "point-of-no-return", step -> true));
             // A single new node can become its own seed only by a restart.

@@ -311,4 +311,16 @@ final class TestConvoy implements AutoCloseable {
         return RunView.findCurrentStep(detail)
                 .map(step -> runJson.path("steps").get(detail.steps().indexOf(step)));
     }
+
+    /** Abandons the cluster's first run, and returns the id of the run that follows it. */
+    String abandonAndPlanAgain(String runId) {
+        client().post("/runs/" + runId + "/abandon", Map.of("reason", "to plan again"));
+        JsonNode plan = await().atMost(STEP_TIMEOUT)
+                .pollInterval(Duration.ofSeconds(2))
+                .until(this::createPlan, OrdersRig::canBeApproved);
+        assertThat(plan.toString()).contains("abandoned run " + runId);
+        approvePlan(plan);
+        startWave("again");
+        return awaitRunId(2);
+    }
 }

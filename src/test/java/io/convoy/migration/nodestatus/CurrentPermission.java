@@ -1,6 +1,7 @@
 package io.convoy.migration.nodestatus;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.store.AbandonedMoves;
 import io.convoy.migration.schema.permits.SchemaPermission;
 import io.convoy.migration.schema.permits.SchemaPermissions;
 import io.convoy.simulation.Beans;
@@ -36,7 +37,8 @@ public final class CurrentPermission {
                     nodes,
                     Optional.empty(),
                     false,
-                    beans.get(AbandonedRemovals.class).findSchemaObstacle(cluster, beans.get(StatusProbe.class)));
+                    beans.get(AbandonedMoves.class).find(cluster.name()).flatMap(move -> beans.get(StatusProbe.class)
+                            .findUnfinishedRemoval(cluster)));
         } catch (RuntimeException e) {
             return ProbeResult.failed(cluster, now, e.toString());
         }

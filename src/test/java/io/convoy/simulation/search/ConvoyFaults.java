@@ -57,6 +57,12 @@ public final class ConvoyFaults {
         backups.add(convoy.backUp());
     }
 
+    /** A backup from before the run began would not know it, which the manual leaves to the operator. */
+    void discardBackups() {
+        backups.clear();
+        backUp();
+    }
+
     private void pause(Duration time) {
         convoy.get(RunService.class).pause(convoy.id(), OPERATOR);
         VirtualTime.after(

@@ -83,7 +83,7 @@ public final class OnCallOperator {
                 .reduce(false, Boolean::logicalOr);
     }
 
-    private void abandon() {
+    void abandon() {
         RunAbandonment abandonment = convoy.get(RunAbandonment.class);
         abandonment.listLeftovers(abandonment.abandon(convoy.id(), "as advised", OPERATOR)).stream()
                 .filter(leftover -> leftover.step().isEmpty())

@@ -5,6 +5,7 @@ import static io.convoy.simulation.VirtualTime.since;
 import com.google.common.base.Throwables;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.LongMove;
 import io.convoy.simulation.SimulatedConvoy;
@@ -110,11 +111,18 @@ final class Simulation {
     }
 
     private Fault findFault(Event event) {
-        return Stream.concat(faults.stream(), Stream.of(world.listIndependentFaults(), world.listScriptedFaults()))
+        return Stream.concat(faults.stream(), Stream.of(world.listIndependentFaults(), listScriptedFaults()))
                 .flatMap(List::stream)
                 .filter(fault -> fault.name().equals(event.fault()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no such fault: " + event));
+    }
+
+    private List<Fault> listScriptedFaults() {
+        return Stream.concat(
+                        world.listScriptedFaults().stream(),
+                        Stream.of(Fault.of("abandon", chosen -> convoy.submit(operator::abandon))))
+                .toList();
     }
 
     private Optional<Violation> findViolation(List<Event> events) {
@@ -139,7 +147,7 @@ final class Simulation {
         convoy.get(ConvoyLink.class).observeChanges(windows::recordChange);
         convoy.get(ConvoyLink.class).observeChanges(rest::recordChange);
         world.begin(convoy);
-        for (int polls = 0; !convoy.state().isFinal(); polls++) {
+        for (int polls = 0; !convoy.state().isFinal() || startAgain(); polls++) {
             followStep(events);
             Position position = convoy.position();
             Instant polledAt = VirtualTime.now();
@@ -161,6 +169,19 @@ final class Simulation {
         VirtualTime.advanceTo(() -> end);
         rest.checkEnd();
         world.checkEnd(convoy.state());
+    }
+
+    /** Returns whether another run follows an abandoned one. It meets the events of the steps that no run has reached yet. */
+    private boolean startAgain() {
+        Optional<ChangePlan> plan = new Replanning(world, convoy)
+                .awaitApprovablePlan(
+                        Collections.max(List.of(faultsEndAt, VirtualTime.now())).plus(LONGEST_STEP));
+        plan.ifPresent(approved -> {
+            move.startAgain(approved);
+            convoyFaults.discardBackups();
+            step = "";
+        });
+        return plan.isPresent();
     }
 
     /** Schedules the events of a step that the run reaches for the first time. */

@@ -1,7 +1,6 @@
 package io.convoy.simulation.search;
 
 import io.convoy.common.base.StepId;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Position;
@@ -103,7 +102,7 @@ public final class UnattendedGateInvariants {
     private void answerLate(Position polled, PlannedStep current) {
         RunService runs = convoy.get(RunService.class);
         Run run = runs.find(convoy.id()).orElseThrow();
-        if (RestoredRecord.existsIn(convoy.get(NoteStore.class).open(run.id())) || !runs.isAwaitingAnswer(run)) {
+        if (!convoy.get(NoteStore.class).open(run.id()).isComplete() || !runs.isAwaitingAnswer(run)) {
             return;
         }
         boolean needsName =

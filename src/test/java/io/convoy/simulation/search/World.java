@@ -1,12 +1,15 @@
 package io.convoy.simulation.search;
 
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.review.Planner;
 import io.convoy.simulation.Beans;
 import io.convoy.simulation.LongMoveWorld;
 import io.convoy.simulation.SimulatedConvoy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A simulated cluster with its clients, its faults and its invariants. It judges its own state, never Convoy's notes. */
@@ -40,6 +43,16 @@ public interface World extends LongMoveWorld {
 
     /** Does on the cluster what a message of Convoy asks for, and returns whether it has asked for anything possible. */
     boolean followRemedy(String message, SimulatedConvoy convoy);
+
+    /** Returns the strategy's planner, if it can finish the move of an abandoned run. */
+    default Optional<Planner> findFollowUpPlanner() {
+        return Optional.empty();
+    }
+
+    /** Does what a finding of the plan after an abandoned run asks for. */
+    default void followFinding(Finding finding, SimulatedConvoy convoy) {
+        followRemedy(finding.message() + " " + finding.remedy(), convoy);
+    }
 
     /** Starts all clients on the old nodes, or moves them there. */
     void returnClients();

@@ -15,7 +15,7 @@ import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.migration.execution.replan.EntryEditor;
 import io.convoy.migration.execution.replan.PlanEditor;
 import io.convoy.migration.execution.replan.Replanner;
-import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.ChangePlan;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class CassandraReplanner implements Replanner {
     @Override
     public boolean supportsPlan(ChangePlan plan) {
         return PlanFacts.wasClusterObserved(plan.facts())
-                && plan.steps().stream().anyMatch(step -> step.apply() instanceof JoinDatacenter);
+                && plan.steps().stream().anyMatch(step -> step.apply() instanceof CassandraStep.VerifyDatacenter);
     }
 
     @Override

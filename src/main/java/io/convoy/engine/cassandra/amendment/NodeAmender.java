@@ -56,12 +56,14 @@ final class NodeAmender {
                 .stream()
                 .map(location -> location.split(" ", 2)[0])
                 .collect(Collectors.toCollection(TreeSet::new));
-        Set<String> newDatacenters = lateSteps.findSources().keySet();
+        List<String> newDatacenters = plan.listSteps(JoinDatacenter.class).stream()
+                .map(JoinDatacenter::datacenter)
+                .toList();
         oldDatacenters.stream()
                 .filter(name -> !newDatacenters.contains(name)
                         && !observed.listPeers(name).isEmpty())
                 .forEach(this::amendOldDatacenter);
-        newDatacenters.stream()
+        lateSteps.findSources().keySet().stream()
                 .filter(name -> !observed.listPeers(name).isEmpty())
                 .forEach(name -> expected.findRackSizes(name).ifPresent(racks -> amendNewDatacenter(name, racks)));
         observed.peers().stream()

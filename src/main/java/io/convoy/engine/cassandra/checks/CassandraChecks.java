@@ -8,6 +8,7 @@ import static io.convoy.engine.cassandra.checks.CassandraSelectors.DOWNTIME_STOP
 import static io.convoy.engine.cassandra.checks.CassandraSelectors.FIRST_DECOMMISSION_OF_MACHINES;
 import static io.convoy.engine.cassandra.checks.CassandraSelectors.FIRST_STEP;
 import static io.convoy.engine.cassandra.checks.CassandraSelectors.GIVING_UP_NODES;
+import static io.convoy.engine.cassandra.checks.CassandraSelectors.IN_FOLLOW_UP_PLANS;
 import static io.convoy.engine.cassandra.checks.CassandraSelectors.OF_ADDED_KEYSPACES;
 import static io.convoy.engine.cassandra.checks.CassandraSelectors.RELYING_ON_NO_CLIENTS;
 import static io.convoy.engine.cassandra.checks.CassandraSelectors.UP_TO_LAST_WITHDRAWAL;
@@ -142,7 +143,10 @@ final class CassandraChecks implements CheckTable {
                         CheckUnusedKeyspacesHandler.class,
                         FORWARD,
                         at(ReleaseSchema.class).and(OF_ADDED_KEYSPACES)),
-                watcher(EmptyDatacenterWatcher.class, FORWARD, since(SetReplication.class))
+                watcher(
+                                EmptyDatacenterWatcher.class,
+                                FORWARD,
+                                since(SetReplication.class).except(IN_FOLLOW_UP_PLANS))
                         .every(ofSeconds(15)),
                 watcher(LostNodeWatcher.class, BOTH, ALL_STEPS),
                 watcher(NativeTransportWatcher.class, BOTH, AFTER_FIRST_GATE.and(WITH_OLD_NODES))

@@ -26,6 +26,7 @@ import io.convoy.migration.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.KubernetesStep.ClearCluster;
@@ -44,6 +45,9 @@ import java.util.List;
 final class CassandraSelectors {
 
     static final StepSelector FIRST_STEP = where("the first step", position -> position.step() == 0);
+    static final StepSelector IN_FOLLOW_UP_PLANS =
+            where("in follow-up plans", position -> FollowUpPlans.isFollowUp(position.plan()));
+
     static final StepSelector CUTOVER_GATES = GATES.and(
             "before a comparison", position -> ClientCutover.find(position).isPresent());
     static final StepSelector DOWNTIME_STOPS =
@@ -53,9 +57,9 @@ final class CassandraSelectors {
     static final StepSelector CANCELLABLE_DOWNTIME = where(
             "a downtime without added steps, in plans with a time for passes",
             CassandraSelectors::isInCancellableDowntime);
-    static final StepSelector OF_ADDED_KEYSPACES = where(
-            "after an amendment's `check-unused-keyspaces`",
-            position -> CheckUnusedKeyspacesHandler.findOpenCheck(position).isPresent());
+    static final StepSelector OF_ADDED_KEYSPACES =
+            where("after `check-unused-keyspaces`", position -> CheckUnusedKeyspacesHandler.findOpenCheck(position)
+                    .isPresent());
     static final StepSelector USER_REPLICATION =
             at(SetReplication.class).and("of a user keyspace", CassandraSelectors::changesUserKeyspace);
     static final StepSelector CONVERSIONS = at(SetReplication.class)

@@ -12,6 +12,8 @@ import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.execution.notes.LostNode;
+import io.convoy.migration.execution.store.AbandonedMove;
 import io.convoy.migration.plan.model.CassandraStep.AddReaperSeeds;
 import io.convoy.migration.plan.model.CassandraStep.ForgetRebuild;
 import io.convoy.migration.plan.model.CassandraStep.PauseRepairs;
@@ -19,6 +21,7 @@ import io.convoy.migration.plan.model.CassandraStep.ResumeRepairs;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Overview;
 import io.convoy.migration.plan.model.PlannedStep;
@@ -71,6 +74,27 @@ public final class AddDatacenterPlanBuilder {
     }
 
     ChangePlan buildPlan(String fleet, CassandraClusterMigration clusterMigration) {
+        return buildProvisionedPlan(fleet, clusterMigration, List.of());
+    }
+
+    /** Builds the plan that finishes an abandoned move. It repeats the copy and the cutover of whatever an old datacenter still replicates. */
+    ChangePlan buildFollowUpPlan(String fleet, CassandraClusterMigration observed, AbandonedMove move) {
+        CassandraClusterMigration clusterMigration = observed.asFollowUp();
+        List<GeneralStep.RetireNodes> retirements = move.findSteps(GeneralStep.RetireNodes.class)
+                .map(step -> step.withNodes(step.nodes().stream()
+                        .filter(node -> !LostNode.isLost(move.notes(), node))
+                        .toList()))
+                .toList();
+        return FollowUpPlans.of(
+                buildProvisionedPlan(fleet, clusterMigration, retirements),
+                move.runs(),
+                DatacenterPlanSummary.summarizeRemainingWork(clusterMigration));
+    }
+
+    private ChangePlan buildProvisionedPlan(
+            String fleet,
+            CassandraClusterMigration clusterMigration,
+            List<GeneralStep.RetireNodes> earlierRetirements) {
         ChangePlan plan = new ChangePlan(
                 fleet,
                 clusterMigration.firstMigration().cluster().name(),
@@ -78,8 +102,11 @@ public final class AddDatacenterPlanBuilder {
                 DatacenterPlanSummary.summarizeMigration(clusterMigration),
                 new PreflightChecks(policy).collectFindings(clusterMigration),
                 collectFacts(clusterMigration),
-                createSteps(clusterMigration, new ProvisionerNodeSteps(policy)));
-        return CassandraFlows.addTo(addEarlyRepairs(plan, clusterMigration.firstMigration()), clusterMigration)
+                createSteps(clusterMigration, new ProvisionerNodeSteps(policy, earlierRetirements)));
+        return clusterMigration
+                .withoutWithdrawnSources()
+                .map(copies -> CassandraFlows.addTo(addEarlyRepairs(plan, copies.firstMigration()), copies))
+                .orElse(plan)
                 .withOverview(createOverview(clusterMigration.firstMigration()));
     }
 
@@ -130,7 +157,33 @@ public final class AddDatacenterPlanBuilder {
     }
 
     private List<PlannedStep> createSteps(CassandraClusterMigration clusterMigration, NodeLifecycleSteps nodeSteps) {
-        List<StepDraft> drafts = new ArrayList<>(
+        List<StepDraft> drafts = new ArrayList<>();
+        Optional<Topology> topology = clusterMigration.firstMigration().observedTopology();
+        Optional<CassandraClusterMigration> copies = clusterMigration.withoutWithdrawnSources();
+        if (copies.isPresent()) {
+            topology = addCopySteps(drafts, copies.get(), nodeSteps);
+        } else if (SafetyPhase.hasReaper(clusterMigration.firstMigration())) {
+            drafts.add(ReaperDrafts.draftPause().inPhase(CutoverPhase.PHASE));
+        }
+        drafts.addAll(createDepartureSteps(clusterMigration.replacingMigrations(), topology, nodeSteps));
+        clusterMigration.datacenterMigrations().stream()
+                .map(this::createForgetRebuildStep)
+                .forEach(drafts::add);
+        drafts.addAll(nodeSteps.aftercareSteps());
+        if (SafetyPhase.hasReaper(clusterMigration.firstMigration())) {
+            drafts.add(createResumeRepairsStep(clusterMigration.firstMigration()));
+        }
+        // A Kubernetes operator maintains the seeds of its pods itself.
+        if (!clusterMigration.firstMigration().isOperatorManaged()) {
+            drafts.add(SettingsSteps.draftSeedCheck());
+        }
+        return StepDraft.assignIds(drafts);
+    }
+
+    /** Adds the steps up to the check of the last copy, and returns the ring that they leave. */
+    private Optional<Topology> addCopySteps(
+            List<StepDraft> drafts, CassandraClusterMigration clusterMigration, NodeLifecycleSteps nodeSteps) {
+        drafts.addAll(
                 new SafetyPhase(clusterMigration.firstMigration(), policy).draftSteps(nodeSteps.preparationSteps()));
         clusterMigration
                 .datacenterMigrations()
@@ -146,6 +199,13 @@ public final class AddDatacenterPlanBuilder {
             for (int i = 0; i < batches.size(); i++) {
                 DatacenterMigration batch = batches.get(i);
                 drafts.addAll(new ReplicationPhase(batch, policy).createSteps(i == 0));
+                if (i == 0 && migration.isFollowUp()) {
+                    drafts.add(createForgetRebuildStep(migration)
+                            .named(
+                                    "forget-earlier-rebuild-" + migration.targetName(),
+                                    "Clear the rebuild history of the abandoned run")
+                            .inPhase(ReplicationPhase.PHASE));
+                }
                 unfilled.add(batch);
                 if (!areIndependent
                         || unfilled.size()
@@ -156,19 +216,7 @@ public final class AddDatacenterPlanBuilder {
             }
             topology = TopologyProjection.projectAfterRebuild(migration);
         }
-        drafts.addAll(createDepartureSteps(clusterMigration.replacingMigrations(), topology, nodeSteps));
-        clusterMigration.datacenterMigrations().stream()
-                .map(this::createForgetRebuildStep)
-                .forEach(drafts::add);
-        drafts.addAll(nodeSteps.aftercareSteps());
-        if (SafetyPhase.hasReaper(clusterMigration.firstMigration())) {
-            drafts.add(createResumeRepairsStep(clusterMigration.firstMigration()));
-        }
-        // A Kubernetes operator maintains the seeds of its pods itself.
-        if (!clusterMigration.firstMigration().isOperatorManaged()) {
-            drafts.add(SettingsSteps.draftSeedCheck());
-        }
-        return StepDraft.assignIds(drafts);
+        return topology;
     }
 
     private static boolean canCopySideBySide(List<DatacenterMigration> migrations, NodeLifecycleSteps nodeSteps) {
@@ -197,7 +245,8 @@ public final class AddDatacenterPlanBuilder {
         }
         migrations.forEach(migration -> drafts.addAll(new CutoverPhase(migration, policy).createSteps()));
         drafts.add(CutoverPhase.draftPointOfNoReturn(
-                migrations.stream().map(DatacenterMigration::source).toList()));
+                migrations.stream().map(DatacenterMigration::source).toList(),
+                migrations.get(0).isFollowUp()));
         migrations.forEach(migration ->
                 new RetirementPhase(migration, policy).draftSnapshot().ifPresent(drafts::add));
         drafts.addAll(nodeSteps.detachSteps());

@@ -8,8 +8,11 @@ import io.convoy.engine.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.ring.TopologySource;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.store.AbandonedMove;
+import io.convoy.migration.execution.store.AbandonedMoves;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.PlatformPhases;
 import io.convoy.migration.plan.review.DatacenterPlanner;
 import io.convoy.migration.plan.review.Planner;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -33,11 +37,16 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
     private static final Logger LOG = Logger.getLogger(AddDatacenterPlanner.class);
 
     private final TopologySource topologySource;
+    private final AbandonedMoves abandonedMoves;
     private final AddDatacenterPlanBuilder planBuilder;
 
     AddDatacenterPlanner(
-            TopologySource topologySource, PlanningSettings settings, ComparisonSettings comparisonSettings) {
+            TopologySource topologySource,
+            AbandonedMoves abandonedMoves,
+            PlanningSettings settings,
+            ComparisonSettings comparisonSettings) {
         this.topologySource = topologySource;
+        this.abandonedMoves = abandonedMoves;
         this.planBuilder = new AddDatacenterPlanBuilder(comparisonSettings.applyTo(settings.policy()));
     }
 
@@ -48,12 +57,19 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
 
     @Override
     public ChangePlan createPlan(String fleet, Cluster cluster) {
-        return planBuilder.buildPlan(fleet, observeCluster(cluster));
+        CassandraClusterMigration migration = observeCluster(cluster);
+        return findAbandonedMove(migration)
+                .map(move -> planBuilder.buildFollowUpPlan(fleet, migration, move))
+                .orElseGet(() -> planBuilder.buildPlan(fleet, migration));
     }
 
     @Override
     public List<Fact> readFacts(Cluster cluster) {
-        return planBuilder.collectFacts(observeCluster(cluster));
+        CassandraClusterMigration migration = observeCluster(cluster);
+        return Stream.concat(
+                        planBuilder.collectFacts(migration).stream(),
+                        findAbandonedMove(migration).map(move -> FollowUpPlans.toFact(move.runs())).stream())
+                .toList();
     }
 
     @Override
@@ -94,6 +110,12 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
         return addressesByClient.entrySet().stream()
                 .map(clientKey -> clientKey.getKey() + ", from " + String.join(", ", clientKey.getValue()))
                 .toList();
+    }
+
+    private Optional<AbandonedMove> findAbandonedMove(CassandraClusterMigration migration) {
+        return migration.hasNewNodes()
+                ? abandonedMoves.find(migration.firstMigration().cluster().name())
+                : Optional.empty();
     }
 
     private CassandraClusterMigration observeCluster(Cluster cluster) {

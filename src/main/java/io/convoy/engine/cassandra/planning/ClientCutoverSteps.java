@@ -79,8 +79,11 @@ final class ClientCutoverSteps {
                         "If anything that can lose a write has happened, such as a restart, one pass runs: each new replica pulls from its sources, and nothing is streamed to "
                                 + source + ". The pass is repeated only while all fit into "
                                 + DurationText.format(VerifyDatacenter.PASS_BUDGET)
-                                + ", after a counted loss, or for tables with transactions. A table whose gc_grace_seconds an outage has outlasted is first emptied in "
-                                + target + ".")
+                                + ", after a counted loss, or for tables with transactions."
+                                + (migration.isFollowUp()
+                                        ? ""
+                                        : " A table whose gc_grace_seconds an outage has outlasted is first emptied in "
+                                                + target + "."))
                 .notUndone("This step changes only the new replicas.");
     }
 
@@ -151,10 +154,16 @@ final class ClientCutoverSteps {
                         + findLongestDowntime()
                                 .map(bound -> " It does not ask while that is above " + bound + ".")
                                 .orElse("")
-                        + " If a fault would prolong the downtime beyond " + DurationText.format(findBound())
-                        + " before any client is asked to start on " + target + ", the clients start on " + source
-                        + " again, and are asked to stop once more later.")
+                        + describeCancellation())
                 .undoneBy(createStartClientsGate(source), "The clients start on " + source + " again.");
+    }
+
+    private String describeCancellation() {
+        return migration.isFollowUp()
+                ? " A fault prolongs the downtime, because the clients may be unable to return to " + source + "."
+                : " If a fault would prolong the downtime beyond " + DurationText.format(findBound())
+                        + " before any client is asked to start on " + target + ", the clients start on " + source
+                        + " again, and are asked to stop once more later.";
     }
 
     private StepDraft draftClientsStoppedProof() {

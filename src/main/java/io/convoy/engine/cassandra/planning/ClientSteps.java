@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.planning;
 
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.preflight.KeyspaceMigration;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.CheckEmptyDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.ProveNoClients;
 import io.convoy.migration.plan.model.StepDraft;
@@ -35,6 +36,9 @@ final class ClientSteps {
             return Optional.empty();
         }
         String target = migration.targetName();
+        if (migration.isFollowUp()) {
+            return Optional.of(draftUnusedKeyspacesCheck(target, userKeyspaces, phase));
+        }
         boolean followsComparison =
                 !isFirstBatch || userKeyspaces.stream().anyMatch(KeyspaceMigration::isAlreadyExpanded);
         return Optional.of(StepDraft.of(
@@ -52,6 +56,23 @@ final class ClientSteps {
                                 + " until the rebuild has ended, they answer \"not found\" without an error. Convoy keeps watching until "
                                 + target + " is verified.")
                 .notUndone("This step changes nothing."));
+    }
+
+    /** After an abandoned run, clients may rightly use the keyspaces that the new datacenter has. */
+    private static StepDraft draftUnusedKeyspacesCheck(String target, List<KeyspaceMigration> keyspaces, String phase) {
+        List<String> names = keyspaces.stream()
+                .filter(keyspace -> !keyspace.isAlreadyExpanded())
+                .map(KeyspaceMigration::name)
+                .toList();
+        return StepDraft.of(
+                        phase,
+                        "check-unused-" + target,
+                        "Check that no client uses " + target + " for the keyspaces that it lacks",
+                        new CassandraStep.CheckUnusedKeyspaces(
+                                target, names, CutoverPhase.SAMPLE_INTERVAL, Optional.empty()),
+                        CutoverPhase.SAMPLE_INTERVAL)
+                .withTimeLimit(TIME_LIMIT)
+                .withReason("Until the copy ends, the new replicas answer \"not found\" without an error.");
     }
 
     /**

@@ -42,6 +42,12 @@ final class CutoverPhase {
     }
 
     List<StepDraft> createSteps() {
+        if (migration.isSourceWithdrawn()) {
+            StepDraft join = new ProvisionPhase(migration, policy).draftJoin().inPhase(PHASE);
+            return migration.sourceNodes().isEmpty()
+                    ? List.of(join)
+                    : List.of(join, ClientSteps.draftClientsMovedProof(migration));
+        }
         List<StepDraft> steps = new ArrayList<>(List.of(draftConsistencyCheck()));
         if (migration.restrictsRolesByDatacenter()) {
             steps.add(draftRoleExtension());
@@ -133,18 +139,19 @@ final class CutoverPhase {
      *
      * @param leavingDatacenters the datacenters that will be removed; at least one
      */
-    static StepDraft draftPointOfNoReturn(List<String> leavingDatacenters) {
+    static StepDraft draftPointOfNoReturn(List<String> leavingDatacenters, boolean isFollowUp) {
         String sources = String.join(" and ", leavingDatacenters);
         boolean isSingle = leavingDatacenters.size() == 1;
         return StepDraft.of(
                         "point of no return",
                         "point-of-no-return",
-                        "Give up the rollback to " + sources,
+                        (isFollowUp ? "Give up " : "Give up the rollback to ") + sources,
                         new PointOfNoReturn("From here on " + sources + " no longer "
                                 + (isSingle ? "receives writes, and its" : "receive writes, and their")
                                 + " nodes leave. Going back would be a new migration."),
                         EXPECTED_OPERATOR_TIME)
-                .withReason("Up to here the run can be rolled back. The next step makes the data of " + sources
+                .withReason((isFollowUp ? "" : "Up to here the run can be rolled back. ")
+                        + "The next step makes the data of " + sources
                         + " stale. Convoy first checks that the plan moves every keyspace that has replicas there.")
                 .notUndone("This is the point of no return.")
                 .withTimeLimit(OPERATOR_TIME_LIMIT);

@@ -25,6 +25,15 @@ final class DatacenterPlanSummary {
                 + describeUnchangedDatacenters(clusterMigration);
     }
 
+    static String summarizeRemainingWork(CassandraClusterMigration clusterMigration) {
+        return clusterMigration.datacenterMigrations().stream()
+                .map(migration -> migration.isSourceWithdrawn()
+                        ? "Datacenter " + migration.source() + " has no data left to copy, and leaves."
+                        : "Datacenter " + migration.targetName() + " is filled from " + migration.source()
+                                + (migration.replacesSource() ? ", which leaves after the cutover." : "."))
+                .collect(Collectors.joining(" "));
+    }
+
     private static String describeNewDatacenter(DatacenterMigration migration) {
         String target = migration.targetName();
         int nodeCount = migration.targetNodes().size();

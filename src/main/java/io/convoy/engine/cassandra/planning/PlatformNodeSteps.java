@@ -38,7 +38,7 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
         this.firstMigration = clusterMigration.firstMigration();
         this.rates = policy.rates();
         this.platform = platform;
-        this.machineSteps = new ProvisionerNodeSteps(policy);
+        this.machineSteps = new ProvisionerNodeSteps(policy, List.of());
     }
 
     /**

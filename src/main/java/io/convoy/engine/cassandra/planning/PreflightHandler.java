@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.preflight.PreflightChecks;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.cassandra.ring.TopologySource;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -40,7 +41,8 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
         Topology topology = topologySource.observe(context.cluster());
         CassandraClusterMigration clusterMigration =
                 CassandraClusterMigration.of(context.cluster(), Optional.of(topology));
-        List<Finding> findings = checks.collectFindings(clusterMigration);
+        List<Finding> findings = checks.collectFindings(
+                FollowUp.existsIn(context.notes()) ? clusterMigration.asFollowUp() : clusterMigration);
         String blockers = findings.stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .map(PreflightHandler::describeFinding)

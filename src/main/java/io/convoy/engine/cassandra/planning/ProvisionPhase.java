@@ -40,7 +40,7 @@ final class ProvisionPhase {
         return steps;
     }
 
-    private StepDraft draftJoin() {
+    StepDraft draftJoin() {
         String target = migration.targetName();
         Map<String, Integer> nodesPerRack = migration.targetNodes().stream()
                 .collect(Collectors.groupingBy(PlannedNode::rack, Collectors.summingInt(node -> 1)));

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Supplies the steps that start the new nodes and delete (retire) the old ones through the provisioner. The provisioner
@@ -27,7 +28,11 @@ final class ProvisionerNodeSteps implements NodeLifecycleSteps {
 
     private final WorkRates rates;
 
-    ProvisionerNodeSteps(PlanningPolicy policy) {
+    /** The retirements of an abandoned run, which name the old machines that have left the ring already. */
+    private final List<RetireNodes> earlierRetirements;
+
+    ProvisionerNodeSteps(PlanningPolicy policy, List<RetireNodes> earlierRetirements) {
+        this.earlierRetirements = earlierRetirements;
         this.rates = policy.rates();
     }
 
@@ -38,7 +43,10 @@ final class ProvisionerNodeSteps implements NodeLifecycleSteps {
 
     @Override
     public List<StepDraft> startSteps(DatacenterMigration migration) {
-        return List.of(draftProvisioning(migration));
+        // Another order could duplicate a node that has been replaced since the abandoned run ordered it.
+        return migration.isFollowUp() && migration.hasAllTargetNodes()
+                ? List.of()
+                : List.of(draftProvisioning(migration));
     }
 
     @Override
@@ -99,8 +107,23 @@ final class ProvisionerNodeSteps implements NodeLifecycleSteps {
         return cqlPort.map(port -> Map.of(NodePorts.CQL, port));
     }
 
+    private static boolean hasLeftRing(PlannedNode node, DatacenterMigration migration) {
+        return migration.members().noneMatch(member -> node.address().equals(Optional.of(member.address())))
+                && migration.sourceNodes().stream()
+                        .noneMatch(member -> member.name().equals(node.name()));
+    }
+
     private StepDraft draftRetirement(DatacenterMigration migration) {
-        List<PlannedNode> nodes = migration.sourceNodes();
+        Optional<RetireNodes> earlier = earlierRetirements.stream()
+                .filter(step ->
+                        migration.isSourceWithdrawn() && step.datacenter().equals(migration.source()))
+                .findFirst();
+        List<PlannedNode> nodes = Stream.concat(
+                        migration.sourceNodes().stream(),
+                        earlier.stream()
+                                .flatMap(step -> step.nodes().stream())
+                                .filter(node -> hasLeftRing(node, migration)))
+                .toList();
         Optional<Duration> keepData = Provisioning.of(migration.cluster()).keepOldData();
         TargetSettings settings = new TargetSettings(migration);
         return StepDraft.of(
@@ -113,7 +136,7 @@ final class ProvisionerNodeSteps implements NodeLifecycleSteps {
                                 SOFTWARE,
                                 settings.sourceVersion(),
                                 nodes,
-                                toPortMap(settings.sourcePort()),
+                                toPortMap(settings.sourcePort()).or(() -> earlier.flatMap(RetireNodes::ports)),
                                 keepData),
                         rates.nodeStart())
                 .withReason("A decommissioned node's process keeps running and must be stopped. If it were ever started"

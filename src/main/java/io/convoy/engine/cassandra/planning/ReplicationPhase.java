@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class ReplicationPhase {
 
-    private static final String PHASE = "replication";
+    static final String PHASE = "replication";
     private static final int TYPICAL_KEYSPACES = 8;
 
     private final DatacenterMigration migration;
@@ -40,8 +40,9 @@ final class ReplicationPhase {
      * keyspace.
      */
     List<StepDraft> createSteps(boolean isFirstBatch) {
+        // A follow-up plan repeats the changes, because the guards learn from them which replicas it later withdraws.
         List<KeyspaceMigration> pendingKeyspaces = migration.keyspaces().stream()
-                .filter(keyspace -> !keyspace.isAlreadyExpanded())
+                .filter(keyspace -> migration.isFollowUp() || !keyspace.isAlreadyExpanded())
                 .toList();
         List<StepDraft> steps = new ArrayList<>();
         pendingKeyspaces.stream()

@@ -51,7 +51,10 @@ final class RetirementPhase {
                 .filter(KeyspaceMigration::isSystemAuth)
                 .findFirst();
         List<StepDraft> steps = new ArrayList<>();
-        systemAuth.map(this::draftSystemAuthShrink).ifPresent(steps::add);
+        systemAuth
+                .filter(any -> !hasLeftRing())
+                .map(this::draftSystemAuthShrink)
+                .ifPresent(steps::add);
         migration.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystemAuth())
                 .map(this::draftKeyspaceWithdrawal)
@@ -72,15 +75,22 @@ final class RetirementPhase {
 
     /** Returns the snapshot of the old datacenter, if its data is kept. */
     Optional<StepDraft> draftSnapshot() {
-        return Provisioning.of(migration.cluster()).keepOldData().map(kept -> StepDraft.of(
-                        PHASE,
-                        "snapshot-" + migration.source(),
-                        "Take a snapshot on the nodes of " + migration.source(),
-                        new CassandraStep.TakeSnapshot(migration.source()),
-                        rates.nodeLeave())
-                .withReason(
-                        "The old data is kept (target.keepOldData). Without a snapshot, a cleanup or a dropped table could still remove it from the old nodes.")
-                .notUndone(NO_UNDO_NOTE));
+        return Provisioning.of(migration.cluster())
+                .keepOldData()
+                .filter(kept -> !hasLeftRing())
+                .map(kept -> StepDraft.of(
+                                PHASE,
+                                "snapshot-" + migration.source(),
+                                "Take a snapshot on the nodes of " + migration.source(),
+                                new CassandraStep.TakeSnapshot(migration.source()),
+                                rates.nodeLeave())
+                        .withReason(
+                                "The old data is kept (target.keepOldData). Without a snapshot, a cleanup or a dropped table could still remove it from the old nodes.")
+                        .notUndone(NO_UNDO_NOTE));
+    }
+
+    private boolean hasLeftRing() {
+        return migration.isSourceWithdrawn() && migration.sourceNodes().isEmpty();
     }
 
     private StepDraft draftSystemAuthShrink(KeyspaceMigration systemAuth) {

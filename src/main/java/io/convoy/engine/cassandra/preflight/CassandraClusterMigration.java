@@ -64,7 +64,8 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
                         DatacenterMigration.chooseSourceDatacenter(cassandra, datacenter),
                         observedTopology,
                         observationFailure,
-                        Optional.empty()))
+                        Optional.empty(),
+                        false))
                 .toList());
     }
 
@@ -87,5 +88,27 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
         return datacenterMigrations.stream()
                 .filter(DatacenterMigration::replacesSource)
                 .toList();
+    }
+
+    public boolean hasNewNodes() {
+        return datacenterMigrations.stream()
+                .anyMatch(migration ->
+                        !migration.membersIn(migration.targetName()).isEmpty());
+    }
+
+    /** Returns the migrations that accept what an abandoned run has left. */
+    public CassandraClusterMigration asFollowUp() {
+        return new CassandraClusterMigration(datacenterMigrations.stream()
+                .map(DatacenterMigration::asFollowUp)
+                .toList());
+    }
+
+    /** Returns the migrations that have data to copy, if there are any. */
+    public Optional<CassandraClusterMigration> withoutWithdrawnSources() {
+        return Optional.of(datacenterMigrations.stream()
+                        .filter(migration -> !migration.isSourceWithdrawn())
+                        .toList())
+                .filter(migrations -> !migrations.isEmpty())
+                .map(CassandraClusterMigration::new);
     }
 }

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param observedTopology the state of the running cluster, read once; empty if it could not be read
  * @param observationFailure the reason why the cluster could not be read, if known
  * @param keyspaceFilter the keyspaces to which this migration is restricted; empty means all keyspaces
+ * @param isFollowUp whether an abandoned run has left new nodes, which may have replicas and clients
  */
 public record DatacenterMigration(
         CassandraCluster cluster,
@@ -43,7 +44,8 @@ public record DatacenterMigration(
         String source,
         Optional<Topology> observedTopology,
         Optional<String> observationFailure,
-        Optional<Set<String>> keyspaceFilter) {
+        Optional<Set<String>> keyspaceFilter,
+        boolean isFollowUp) {
 
     public static final String STRATEGY = "cassandra-add-datacenter";
 
@@ -53,7 +55,30 @@ public record DatacenterMigration(
 
     /** Returns the same migration based on another state of the ring. */
     public DatacenterMigration withTopology(Optional<Topology> topology) {
-        return new DatacenterMigration(cluster, targetDatacenter, source, topology, observationFailure, keyspaceFilter);
+        return new DatacenterMigration(
+                cluster, targetDatacenter, source, topology, observationFailure, keyspaceFilter, isFollowUp);
+    }
+
+    DatacenterMigration asFollowUp() {
+        return new DatacenterMigration(
+                cluster, targetDatacenter, source, observedTopology, observationFailure, keyspaceFilter, true);
+    }
+
+    /** Returns whether an abandoned run has withdrawn all data from the source, so that only its nodes are left to remove. */
+    public boolean isSourceWithdrawn() {
+        return isFollowUp && replacesSource() && hasDataIn(targetName()) && !hasDataIn(source);
+    }
+
+    public boolean hasAllTargetNodes() {
+        return membersIn(targetName()).size() >= target().nodeCount();
+    }
+
+    /** Ignores system_auth, which a datacenter keeps as long as it has nodes. */
+    boolean hasDataIn(String datacenter) {
+        return observedTopology.stream()
+                .flatMap(topology -> topology.keyspaces().stream())
+                .anyMatch(keyspace -> !keyspace.name().equals(Keyspace.SYSTEM_AUTH)
+                        && keyspace.replication().replicasIn(datacenter) > 0);
     }
 
     public Datacenter target() {
@@ -104,7 +129,13 @@ public record DatacenterMigration(
 
     private DatacenterMigration restrictToKeyspaces(Set<String> keyspaces) {
         return new DatacenterMigration(
-                cluster, targetDatacenter, source, observedTopology, observationFailure, Optional.of(keyspaces));
+                cluster,
+                targetDatacenter,
+                source,
+                observedTopology,
+                observationFailure,
+                Optional.of(keyspaces),
+                isFollowUp);
     }
 
     /** Returns the number of bytes that each source node may stream per second, if the inventory sets a limit. */
@@ -186,7 +217,7 @@ public record DatacenterMigration(
     }
 
     /**
-     * Returns one migration for each new datacenter in the cluster's target, including this one. All share this
+     * Returns one migration for each new datacenter in the cluster's target, unless its source is withdrawn. All share this
      * migration's view of the ring.
      */
     public List<DatacenterMigration> allMigrationsOfPlan() {
@@ -198,7 +229,9 @@ public record DatacenterMigration(
                         chooseSourceDatacenter(cluster, datacenter),
                         observedTopology,
                         observationFailure,
-                        keyspaceFilter))
+                        keyspaceFilter,
+                        isFollowUp))
+                .filter(migration -> !migration.isSourceWithdrawn())
                 .toList();
     }
 

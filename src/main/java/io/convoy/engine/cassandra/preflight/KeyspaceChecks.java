@@ -137,14 +137,15 @@ final class KeyspaceChecks {
 
     private static Stream<Finding> checkReplicasAlreadyInTarget(DatacenterMigration migration, Topology topology) {
         return topology.keyspaces().stream()
-                .filter(keyspace -> keyspace.replication().replicasIn(migration.targetName()) > 0)
+                .filter(keyspace ->
+                        !migration.isFollowUp() && keyspace.replication().replicasIn(migration.targetName()) > 0)
                 .filter(keyspace -> !OperatorReplication.isManagedByOperator(keyspace.name(), migration))
                 .map(keyspace -> PreflightCheck.blocker(
                         formatSubject(keyspace.name()),
                         "It already has " + keyspace.replication().replicasIn(migration.targetName()) + " replicas in "
                                 + migration.targetName() + ".",
-                        "Roll back the run that created them. If no run did, remove " + migration.targetName()
-                                + " from its replication, unless its nodes hold the data."));
+                        "Roll back the run that created them, if it is active. Otherwise remove "
+                                + migration.targetName() + " from its replication, unless its nodes hold the data."));
     }
 
     /**
@@ -236,6 +237,9 @@ final class KeyspaceChecks {
         return migration.keyspaceOptions().stream()
                 .map(KeyspaceOptions::name)
                 .filter(name -> !migratedKeyspaces.contains(name))
+                .filter(name -> !migration.isFollowUp()
+                        || topology.keyspaces().stream()
+                                .noneMatch(keyspace -> keyspace.name().equals(name)))
                 .map(name -> PreflightCheck.blocker(
                         formatSubject(name),
                         "The inventory wants something special for it (target.keyspaces), but " + migration.source()

@@ -75,7 +75,10 @@ public record KeyspaceMigration(
     private static int computeTargetReplicas(
             String name, Replication preparedReplication, DatacenterMigration migration) {
         int existingReplicas = preparedReplication.replicasIn(migration.targetName());
-        return existingReplicas > 0
+        // An abandoned rollback can leave a single replica of system_auth, in a datacenter that serves no client.
+        boolean isLeftover =
+                migration.isFollowUp() && existingReplicas == 1 && !migration.hasDataIn(migration.targetName());
+        return existingReplicas > 0 && !isLeftover
                 ? existingReplicas
                 : Math.min(
                         desiredReplicas(name, preparedReplication, migration),

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs all preflight checks for a new datacenter. Each finding names an obstacle or a risk, and its remedy. */
 public final class PreflightChecks {
@@ -38,6 +39,15 @@ public final class PreflightChecks {
 
     /** Checks one datacenter migration and returns the findings, most severe first. */
     public List<Finding> collectFindings(DatacenterMigration migration) {
+        if (migration.isSourceWithdrawn()) {
+            return Stream.concat(
+                            RingChecks.ALL.stream()
+                                    .flatMap(check -> check.evaluate(
+                                            migration,
+                                            migration.observedTopology().orElseThrow())),
+                            FollowUpChecks.checkMissingNodes(migration))
+                    .toList();
+        }
         List<Finding> findings = new ArrayList<>(migration
                 .observedTopology()
                 .map(topology -> checks.stream()
@@ -63,6 +73,7 @@ public final class PreflightChecks {
         checks.addAll(ClientChecks.ALL);
         checks.addAll(OldVersionChecks.ALL);
         checks.addAll(TargetNodeChecks.ALL);
+        checks.add(FollowUpChecks::check);
         return List.copyOf(checks);
     }
 

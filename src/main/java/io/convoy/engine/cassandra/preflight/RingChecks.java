@@ -54,7 +54,7 @@ public final class RingChecks {
     private RingChecks() {}
 
     private static Stream<Finding> checkSourceInRing(DatacenterMigration migration, Topology topology) {
-        if (!migration.membersIn(migration.source()).isEmpty()) {
+        if (!migration.membersIn(migration.source()).isEmpty() || migration.isSourceWithdrawn()) {
             return Stream.empty();
         }
         return Stream.of(PreflightCheck.blocker(
@@ -191,6 +191,7 @@ public final class RingChecks {
 
     private static Stream<Finding> checkInventoryMatchesRing(DatacenterMigration migration, Topology topology) {
         return migration.existingDatacenters().stream()
+                .filter(datacenter -> !migration.isSourceWithdrawn())
                 .flatMap(datacenter -> compareNodeCount(
                         migration, datacenter, inventoryDatacenter -> inventoryDatacenter.nodeCount()));
     }

@@ -69,12 +69,13 @@ final class TargetNodeChecks {
     /**
      * Blocks the plan if a new node lists ranges in {@code system.available_ranges_v2}, because a rebuild would skip
      * them or fail. Keyspaces that k8ssandra-operator has rebuilt itself are exempt, because a step of the plan deletes
-     * their entries.
+     * their entries. For a follow-up plan, see {@link FollowUpChecks}.
      */
     private static Stream<Finding> checkRebuildHistoryEmpty(DatacenterMigration migration, Topology topology) {
         return migration.membersIn(migration.targetName()).stream()
-                .filter(member -> !member.streamedKeyspaces().stream()
-                        .allMatch(keyspace -> OperatorReplication.isManagedByOperator(keyspace, migration)))
+                .filter(member -> !migration.isFollowUp()
+                        && !member.streamedKeyspaces().stream()
+                                .allMatch(keyspace -> OperatorReplication.isManagedByOperator(keyspace, migration)))
                 .map(member -> PreflightCheck.blocker(
                         RingChecks.formatNodeSubject(member),
                         "It lists ranges of "

@@ -8,6 +8,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.LeaveDatacenter;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedStep;
@@ -53,7 +54,14 @@ public final class ExpectedRing {
     private final Map<String, Map<String, Integer>> joinedRackSizes;
 
     public ExpectedRing(Position position) {
-        originalLocations = PlanFacts.extractNodes(position.plan().facts());
+        // The nodes of an abandoned run count as new ones, although they existed at planning time.
+        List<String> adopted = FollowUpPlans.isFollowUp(position.plan())
+                ? position.allSteps(JoinDatacenter.class)
+                        .map(JoinDatacenter::datacenter)
+                        .toList()
+                : List.of();
+        originalLocations = new HashMap<>(PlanFacts.extractNodes(position.plan().facts()));
+        originalLocations.values().removeIf(location -> adopted.contains(datacenterOf(location)));
         for (PlannedStep step : position.plan().steps()) {
             if (step.apply() instanceof DecommissionNode node) {
                 node.hostId().ifPresent(hostId -> plannedAddresses.put(hostId, node.address()));
@@ -80,6 +88,7 @@ public final class ExpectedRing {
                 .filter(join -> joined.contains(join.datacenter()))
                 .collect(Collectors.toMap(JoinDatacenter::datacenter, JoinDatacenter::nodesPerRack, (a, b) -> b));
         changingDatacenters = Stream.of(
+                        adopted.stream(),
                         position.startedSteps(ProvisionNodes.class).map(ProvisionNodes::datacenter),
                         position.startedSteps(JoinDatacenter.class).map(JoinDatacenter::datacenter),
                         // If a Kubernetes operator starts the new nodes, they may appear at any time after the plan's
@@ -181,7 +190,11 @@ public final class ExpectedRing {
     }
 
     private boolean isLeaving(String location) {
-        return leavingDatacenters.contains(location.split(" ", 2)[0]);
+        return leavingDatacenters.contains(datacenterOf(location));
+    }
+
+    private static String datacenterOf(String location) {
+        return location.split(" ", 2)[0];
     }
 
     // Returns whether the node's datacenter and rack are known. The ring can list a joining node before they are.

@@ -13,6 +13,7 @@ import io.convoy.migration.execution.replan.PlanEditor;
 import io.convoy.migration.execution.replan.Replanner;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
+import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.plan.model.TwoClusterStep.FoundCluster;
 import io.convoy.migration.provision.AddressConflicts;
@@ -48,6 +49,10 @@ final class KafkaReplanner implements Replanner {
                     .filter(entry::hasUncheckedNodes)
                     .forEach(datacenter -> amendSeparateCluster(datacenter, plan, entry));
             new WorkerAmender(plan, entry, new AddressConflicts(resolver)).amend();
+            return;
+        }
+        if (plan.listSteps(KafkaStep.MovePartitions.class).isEmpty()) {
+            plan.refuse("This plan only retires the old nodes. Abandon its run, and plan again.");
             return;
         }
         LiveCluster cluster = connections.getCluster(entry.stored());

@@ -10,9 +10,12 @@ import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.MigrationNodes;
+import io.convoy.engine.kafka.partitions.AssignmentDecisions;
+import io.convoy.engine.kafka.sharedcluster.SharedClusterFollowUp;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -31,8 +34,10 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
     private static final Duration BLOCKED_POLL_DELAY = Duration.ofSeconds(10);
 
     private final KafkaConnections connections;
+    private final AssignmentDecisions decisions;
 
-    public CheckPartitionsHandler(KafkaConnections connections) {
+    public CheckPartitionsHandler(KafkaConnections connections, AssignmentDecisions decisions) {
+        this.decisions = decisions;
         this.connections = connections;
     }
 
@@ -40,11 +45,14 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
     public Outcome advance(CheckPartitions step, StepContext context) {
         LiveCluster liveCluster = connections.getCluster(context.cluster());
         KafkaView view = liveCluster.readState();
-        List<MigrationBlocker> blockers = new ArrayList<>(SharedClusterPlanBuilder.findBlockers(
-                SharedClusterMigration.fromSnapshot(
-                                MigrationNodes.of(context.cluster()), view, liveCluster.readQuorum())
-                        .withDetails(connections, context.now()),
-                listEmptyLostNodes(context, view)));
+        SharedClusterMigration migration = SharedClusterMigration.fromSnapshot(
+                        MigrationNodes.of(context.cluster()), view, liveCluster.readQuorum())
+                .withDetails(connections, context.now());
+        List<MigrationBlocker> blockers = new ArrayList<>(
+                FollowUp.existsIn(context.notes())
+                        ? SharedClusterFollowUp.findBlockers(
+                                migration, FollowUp.listAbandonedRuns(context.notes()), decisions)
+                        : SharedClusterPlanBuilder.findBlockers(migration, listEmptyLostNodes(context, view)));
         liveCluster.withAdmin(AclReader::new).readRights().checkSharedCluster(context.cluster()).stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .forEach(finding -> blockers.add(new MigrationBlocker(finding.message(), finding.remedy())));

@@ -7,9 +7,9 @@ import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.PartitionState;
-import io.convoy.engine.kafka.network.ProbeTopic;
 import io.convoy.engine.kafka.partitions.LeftoverCordons;
 import io.convoy.engine.kafka.placement.AssignmentDecision;
+import io.convoy.engine.kafka.sharedcluster.NetworkProofSteps;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.RunState;
@@ -40,7 +40,7 @@ record ClusterSigns(
         boolean hasBegun = !decision.equals(AssignmentDecision.NONE);
         AssignmentDecision directed = context.direction() == RunState.Direction.BACK ? decision.reversed() : decision;
         return view.partitions().stream()
-                .filter(partition -> !partition.id().topic().equals(ProbeTopic.nameFor(context.run())))
+                .filter(partition -> !partition.id().topic().equals(NetworkProofSteps.nameProbeTopic(context.run())))
                 .filter(partition -> hasReplicaOn(move.destination(), partition)
                         && (!hasBegun || hasReplicaOn(move.source(), partition)))
                 .filter(partition ->
@@ -104,7 +104,7 @@ record ClusterSigns(
     }
 
     List<Difference> findProbeTopic() {
-        String name = ProbeTopic.nameFor(context.run());
+        String name = NetworkProofSteps.nameProbeTopic(context.run());
         return view.hasTopic(name) ? List.of(new Difference("topic " + name, "present", "no probe topic")) : List.of();
     }
 

@@ -5,6 +5,7 @@ import io.convoy.common.base.RunId;
 import io.convoy.engine.kafka.connection.ClusterStateReader;
 import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.sharedcluster.NetworkProofSteps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,11 +28,8 @@ public record ProbeTopic(String name, Admin admin, ClusterStateReader.FutureAwai
     static final int RECORD_BYTES = 64 * 1024;
 
     static ProbeTopic of(RunId run, LiveCluster cluster) {
-        return cluster.withAdmin((admin, awaiter) -> new ProbeTopic(nameFor(run), admin, awaiter));
-    }
-
-    public static String nameFor(RunId run) {
-        return "convoy-probe-" + run;
+        return cluster.withAdmin(
+                (admin, awaiter) -> new ProbeTopic(NetworkProofSteps.nameProbeTopic(run), admin, awaiter));
     }
 
     /** Creates the topic unless it exists. The partition with a broker's index in the list prefers that broker as its leader. */

@@ -15,6 +15,7 @@ import io.convoy.engine.kafka.sharedcluster.NetworkProofSteps;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -111,9 +112,9 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
                                 + e.getMessage());
             }
             if (e.getCause() instanceof InvalidReplicaAssignmentException
-                    && uncordonNewBrokers(step, configurations.keySet(), context)) {
-                return Optional.of(Outcome.waiting(
-                        "Convoy removes cordoned.log.dirs from the new brokers", BLOCKED_POLL_INTERVAL));
+                    && uncordonBrokers(step, configurations.keySet(), context)) {
+                return Optional.of(
+                        Outcome.waiting("Convoy removes cordoned.log.dirs from the brokers", BLOCKED_POLL_INTERVAL));
             }
             throw e;
         }
@@ -132,10 +133,13 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
         return problem.flatMap(text -> object(context, "No partition moves yet: " + text));
     }
 
-    /** A rollback cordons the new brokers, and Kafka keeps that for their ids after their deletion. Returns whether any was cordoned. */
-    private boolean uncordonNewBrokers(ProveReplication step, Set<BrokerId> liveBrokers, StepContext context) {
+    /** A rollback cordons the new brokers, and Kafka keeps that for their ids after their deletion. An abandoned run may have
+     * cordoned the old ones. Returns whether any was cordoned. */
+    private boolean uncordonBrokers(ProveReplication step, Set<BrokerId> liveBrokers, StepContext context) {
         BrokerCordon cordon = connections.getCluster(context.cluster()).withAdmin(BrokerCordon::new);
-        List<BrokerId> cordoned = cordon.listCordoned(step.destination().stream()
+        List<BrokerId> cordoned = cordon.listCordoned(Stream.concat(
+                        step.destination().stream(),
+                        FollowUp.existsIn(context.notes()) ? step.source().stream() : Stream.empty())
                 .map(broker -> new BrokerId(broker.id()))
                 .filter(liveBrokers::contains)
                 .toList());

@@ -1,7 +1,10 @@
 package io.convoy.engine.kafka.partitions;
 
 import io.convoy.common.base.RunId;
+import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.placement.AssignmentDecision;
+import io.convoy.engine.kafka.placement.InterruptedPartitions;
+import java.util.List;
 
 /**
  * Stores the original and the target replicas of each partition that a run moves. The targets are chosen once and
@@ -16,4 +19,10 @@ public interface AssignmentDecisions {
     AssignmentDecision load(RunId run);
 
     void save(RunId run, AssignmentDecision decision);
+
+    /** Finds the partitions that these abandoned runs were moving. */
+    default InterruptedPartitions findInterrupted(List<RunId> runs, KafkaView view, List<Integer> oldBrokers) {
+        return new InterruptedPartitions(
+                view, oldBrokers, runs.stream().map(this::load).toList());
+    }
 }

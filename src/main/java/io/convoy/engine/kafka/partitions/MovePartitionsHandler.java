@@ -23,6 +23,7 @@ import io.convoy.engine.kafka.reassignment.ReassignmentPlanner;
 import io.convoy.engine.kafka.reassignment.ReassignmentRequest;
 import io.convoy.engine.kafka.throttle.ThrottleManager;
 import io.convoy.migration.execution.notes.CopyHistory;
+import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -159,7 +160,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                 .update(context.run(), step, view, context.now())
                 .markAsLost(retiringBrokers)
                 .markAsLost(LostNode.listBrokerIds(context.notes()));
-        FullScan scan = new FullScan(scanStart, view, loadDecision(step, context.run()), !retiringBrokers.isEmpty());
+        FullScan scan = new FullScan(scanStart, view, loadDecision(step, context, view), !retiringBrokers.isEmpty());
         ReassignmentMemory stepMemory = scan.record(context, memory.get().orElse(ReassignmentMemory.EMPTY));
         memory.set(stepMemory);
         Outcome outcome = missingBrokers.addEvidence(runWithLatencyFeedback(
@@ -333,8 +334,13 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     }
 
     /** Loads the run's decision in the direction of the step: it is reversed for a step that moves partitions back. */
-    private AssignmentDecision loadDecision(MovePartitions step, RunId run) {
-        AssignmentDecision decision = decisions.load(run);
+    private AssignmentDecision loadDecision(MovePartitions step, StepContext context, KafkaView view) {
+        AssignmentDecision decision = decisions.load(context.run());
+        if (decision.equals(AssignmentDecision.NONE) && FollowUp.existsIn(context.notes())) {
+            return decisions
+                    .findInterrupted(FollowUp.listAbandonedRuns(context.notes()), view, step.source())
+                    .toDecision();
+        }
         boolean movesBack = decision.to().replicas().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(broker -> step.source().contains(broker.value()));
@@ -355,7 +361,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                 sides,
                 decision,
                 new ReassignmentOptions(copyMode, context.cluster().target().flatMap(target -> target.canaryTopic())),
-                decision.equals(AssignmentDecision.NONE)
+                decision.to().replicas().isEmpty()
                         ? poll.liveCluster().readTraffic(view, context.now())
                         : Traffic.UNKNOWN);
     }

@@ -150,6 +150,14 @@ public record AssignmentDecision(
                 || assigned.stream().anyMatch(broker -> !known.contains(broker) && !target.contains(broker));
     }
 
+    /** Returns whether each of the partition's replicas is an original or a planned one. */
+    boolean explainsReplicas(PartitionState partition) {
+        return !isRecreated(partition)
+                && partition.reportedReplicas().existing().stream()
+                        .allMatch(broker -> brokersOf(from, partition).contains(broker)
+                                || brokersOf(to, partition).contains(broker));
+    }
+
     private boolean isRecreated(PartitionState partition) {
         String decidedId = topicIds.get(partition.id().topic());
         return decidedId != null

@@ -2,14 +2,18 @@ package io.convoy.engine.kafka.planning;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.partitions.AssignmentDecisions;
 import io.convoy.engine.kafka.sharedcluster.KafkaFacts;
+import io.convoy.engine.kafka.sharedcluster.SharedClusterFollowUp;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
+import io.convoy.migration.execution.store.AbandonedMoves;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
 
@@ -21,9 +25,14 @@ final class SharedClusterPlanner implements SnapshotPlanner {
 
     private final KafkaConnections connections;
     private final PlanningSnapshotReader snapshotReader;
+    private final AbandonedMoves abandonedMoves;
+    private final AssignmentDecisions decisions;
     private final Clock clock;
 
-    SharedClusterPlanner(KafkaConnections connections, Clock clock) {
+    SharedClusterPlanner(
+            KafkaConnections connections, AbandonedMoves abandonedMoves, AssignmentDecisions decisions, Clock clock) {
+        this.abandonedMoves = abandonedMoves;
+        this.decisions = decisions;
         this.connections = connections;
         this.snapshotReader = PlanningSnapshotReader.forSharedCluster(connections);
         this.clock = clock;
@@ -41,8 +50,11 @@ final class SharedClusterPlanner implements SnapshotPlanner {
 
     @Override
     public ChangePlan draftPlan(String fleet, KafkaPlanningSnapshot snapshot) {
-        return SharedClusterPlanBuilder.build(
-                fleet, toMigration(snapshot, migration -> migration.withDetails(connections, clock.instant())));
+        SharedClusterMigration migration =
+                toMigration(snapshot, observed -> observed.withDetails(connections, clock.instant()));
+        return findFollowUp(migration)
+                .map(followUp -> followUp.buildPlan(fleet))
+                .orElseGet(() -> SharedClusterPlanBuilder.build(fleet, migration));
     }
 
     /**
@@ -51,7 +63,17 @@ final class SharedClusterPlanner implements SnapshotPlanner {
      */
     @Override
     public List<Fact> extractFacts(KafkaPlanningSnapshot snapshot) {
-        return KafkaFacts.of(toMigration(snapshot, UnaryOperator.identity()));
+        SharedClusterMigration migration = toMigration(snapshot, UnaryOperator.identity());
+        return findFollowUp(migration)
+                .map(SharedClusterFollowUp::collectFacts)
+                .orElseGet(() -> KafkaFacts.of(migration));
+    }
+
+    private Optional<SharedClusterFollowUp> findFollowUp(SharedClusterMigration migration) {
+        return migration
+                .observed()
+                .flatMap(view -> abandonedMoves.find(migration.nodes().cluster().name()))
+                .map(move -> new SharedClusterFollowUp(migration, move, decisions));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.sharedcluster;
 
+import io.convoy.common.base.RunId;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.StepDraft;
@@ -49,5 +50,9 @@ public final class NetworkProofSteps {
                                 "Running clients follow each new leader at once, whatever their bootstrap list says. The question lists the new endpoints, their certificates' issuers and the hosts of the known consumers.")
                         .notUndone("This step changes nothing.")
                         .withTimeLimit(Duration.ofDays(7)));
+    }
+
+    public static String nameProbeTopic(RunId run) {
+        return "convoy-probe-" + run;
     }
 }

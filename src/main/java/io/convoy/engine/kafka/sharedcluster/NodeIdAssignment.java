@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Assigns node ids to the new brokers and controllers that join an existing cluster. A node that has already joined
- * keeps its id.
+ * Assigns node ids to the new brokers and controllers that join an existing cluster. A node that has already joined,
+ * or that an abandoned run has ordered, keeps its id.
  */
 record NodeIdAssignment(SharedClusterMigration migration) {
 
@@ -51,10 +51,14 @@ record NodeIdAssignment(SharedClusterMigration migration) {
 
     private Optional<Integer> findExistingId(PlannedNode node) {
         Map<Integer, String> voters = migration.quorum().map(Quorum::hosts).orElse(Map.of());
-        return migration.findBrokerOn(node).map(broker -> broker.id().value()).or(() -> voters.entrySet().stream()
-                .filter(voter -> node.address().equals(Optional.of(voter.getValue())))
-                .map(Map.Entry::getKey)
-                .findFirst());
+        return migration
+                .findBrokerOn(node)
+                .map(broker -> broker.id().value())
+                .or(() -> voters.entrySet().stream()
+                        .filter(voter -> node.address().equals(Optional.of(voter.getValue())))
+                        .map(Map.Entry::getKey)
+                        .findFirst())
+                .or(() -> migration.findEarlierId(node));
     }
 
     /**
@@ -63,6 +67,7 @@ record NodeIdAssignment(SharedClusterMigration migration) {
      */
     private Set<Integer> collectUsedIds() {
         Set<Integer> usedIds = new HashSet<>(migration.registeredIds());
+        usedIds.addAll(migration.earlierIds().values());
         migration
                 .observed()
                 .map(KafkaView::brokers)

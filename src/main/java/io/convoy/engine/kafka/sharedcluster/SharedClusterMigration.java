@@ -20,8 +20,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +39,7 @@ import java.util.stream.Stream;
  * @param registeredIds the known ids of all registered brokers, including those that are down
  * @param accessFailure the reason why the cluster could not be read, if an operator has to fix it
  * @param roundTrip the round-trip time between old and new brokers, if it could be measured
+ * @param earlierIds the ids that the plan of an abandoned run gave to brokers and controllers, by address or else by name
  */
 public record SharedClusterMigration(
         MigrationNodes nodes,
@@ -47,10 +50,12 @@ public record SharedClusterMigration(
         Traffic traffic,
         Set<Integer> registeredIds,
         Optional<String> accessFailure,
-        Optional<Duration> roundTrip) {
+        Optional<Duration> roundTrip,
+        Map<String, Integer> earlierIds) {
 
     public SharedClusterMigration {
         registeredIds = Set.copyOf(registeredIds);
+        earlierIds = Map.copyOf(earlierIds);
     }
 
     public SharedClusterMigration(
@@ -69,7 +74,8 @@ public record SharedClusterMigration(
                 traffic,
                 Set.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     /** Creates a migration for a cluster that could not be read, from the inventory alone. */
@@ -83,7 +89,8 @@ public record SharedClusterMigration(
                 Traffic.UNKNOWN,
                 Set.of(),
                 accessFailure,
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     /**
@@ -119,7 +126,52 @@ public record SharedClusterMigration(
                 measuredTraffic,
                 liveCluster.readRegisteredBrokerIds(),
                 Optional.empty(),
-                connections.estimateRoundTrip(nodes));
+                connections.estimateRoundTrip(nodes),
+                earlierIds);
+    }
+
+    SharedClusterMigration afterAbandonedRun(KafkaView view, Map<String, Integer> ids) {
+        return new SharedClusterMigration(
+                nodes,
+                Optional.of(view),
+                quorum,
+                zookeeper,
+                sourceConfiguration,
+                traffic,
+                registeredIds,
+                accessFailure,
+                roundTrip,
+                ids);
+    }
+
+    Optional<Integer> findEarlierId(PlannedNode node) {
+        return node.address().map(earlierIds::get);
+    }
+
+    /** Returns the id of an old broker that is down and empty, as after the retirement of an abandoned run. */
+    private Optional<Integer> findRetiredId(PlannedNode node) {
+        return findEarlierId(node).filter(id -> findBrokerOn(node).isEmpty() && !isInUse(id));
+    }
+
+    /** Returns the brokers to unregister: the old ones, and those that an abandoned run has stopped or replaced. */
+    List<PlannedBroker> leavingBrokers() {
+        Map<String, Integer> gone = new TreeMap<>(earlierIds);
+        Stream.of(nodes.sourceNodes(), nodes.sourceControllers(), nodes.targetNodes(), nodes.targetControllers())
+                .flatMap(List::stream)
+                .forEach(node -> node.address().ifPresent(gone::remove));
+        nodes.sourceNodes().forEach(node -> findRetiredId(node).ifPresent(id -> gone.put(node.name(), id)));
+        return Stream.concat(
+                        sourceBrokers().stream(),
+                        gone.entrySet().stream()
+                                .filter(broker -> !isInUse(broker.getValue()))
+                                .map(broker -> new PlannedBroker(broker.getValue(), broker.getKey(), Optional.empty())))
+                .toList();
+    }
+
+    /** Returns whether the broker runs or has replicas. */
+    boolean isInUse(int id) {
+        return observed.filter(view -> view.findBroker(id).isPresent() || view.countReplicasOn(new BrokerId(id)) > 0)
+                .isPresent();
     }
 
     /** Returns the live old brokers, with the ids that the cluster reports. */
@@ -150,10 +202,11 @@ public record SharedClusterMigration(
                 || sourceBrokers().stream().anyMatch(broker -> broker.rack().isPresent());
     }
 
-    /** Returns the inventory's source nodes at whose address no broker is live. */
+    /** Returns the inventory's source nodes at whose address no broker is live, except for retired ones. */
     List<PlannedNode> downSourceNodes() {
         return nodes.sourceNodes().stream()
-                .filter(node -> findBrokerOn(node).isEmpty())
+                .filter(node ->
+                        findBrokerOn(node).isEmpty() && findRetiredId(node).isEmpty())
                 .toList();
     }
 
@@ -162,11 +215,13 @@ public record SharedClusterMigration(
         return new NodeIdAssignment(this).brokers();
     }
 
-    /** Returns the old nodes with their broker ids. A node that is down has no id. */
+    /** Returns the old nodes with their broker ids. A node that is down has no id, unless it is retired. */
     List<PlannedNode> numberedSources() {
         return nodes.sourceNodes().stream()
                 .map(node -> findBrokerOn(node)
-                        .map(liveBroker -> node.withNumber(liveBroker.id().value()))
+                        .map(liveBroker -> liveBroker.id().value())
+                        .or(() -> findRetiredId(node))
+                        .map(node::withNumber)
                         .orElse(node))
                 .toList();
     }

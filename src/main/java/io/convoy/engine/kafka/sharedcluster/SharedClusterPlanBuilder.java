@@ -74,7 +74,7 @@ public final class SharedClusterPlanBuilder {
      * Returns the problems that currently prevent the migration. Each has the message and remedy that a plan would show
      * for it.
      *
-     * @param emptyLostNodes the names of the brokers that were declared lost and have no replicas, which may be down
+     * @param emptyLostNodes the names of the lost or retired brokers, which may be down
      */
     public static List<MigrationBlocker> findBlockers(SharedClusterMigration migration, List<String> emptyLostNodes) {
         List<Finding> settled =
@@ -284,7 +284,7 @@ public final class SharedClusterPlanBuilder {
                 .withTimeLimit(OPERATOR_TIMEOUT);
     }
 
-    private static Optional<Duration> findKeepOldData(SharedClusterMigration migration) {
+    static Optional<Duration> findKeepOldData(SharedClusterMigration migration) {
         return Provisioning.of(migration.nodes().cluster()).keepOldData();
     }
 
@@ -325,7 +325,7 @@ public final class SharedClusterPlanBuilder {
                                 : "Unregister the brokers of " + source,
                         new LeaveBrokers(
                                 source,
-                                migration.sourceBrokers(),
+                                migration.leavingBrokers(),
                                 migration.zookeeper().map(zooKeeper -> true)),
                         CHECK_DURATION)
                 .withReason(

@@ -10,6 +10,7 @@ import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.guard.WatcherFindings;
 import io.convoy.migration.execution.latency.LatencyStore;
 import io.convoy.migration.execution.latency.LatencyTrend;
+import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.LostServers;
 import io.convoy.migration.execution.notes.NetworkStatus;
@@ -48,6 +49,9 @@ class Doubts {
         RestoredRecord.findTime(notes)
                 .ifPresent(
                         at -> found.add("the run was restored from a backup (" + DurationText.formatInstant(at) + ")"));
+        if (FollowUp.existsIn(notes)) {
+            found.add("the run follows an abandoned one");
+        }
         Waiver.listIn(notes).forEach(waiver -> found.add(waiver.objection().name() + " was overruled during the run"));
         StepOverride.listIn(notes).stream()
                 .filter(StepOverride::applied)

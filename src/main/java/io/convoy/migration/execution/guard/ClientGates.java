@@ -7,7 +7,6 @@ import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.Transience;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.GateClosure;
@@ -95,10 +94,10 @@ public class ClientGates {
         return opens ? Optional.of(Outcome.waiting("The gate opens", Duration.ZERO)) : Optional.empty();
     }
 
-    /** Returns the bound of the step's downtime. A restored run has none, because it cannot know where its clients have been. */
+    /** Returns the bound of the step's downtime. A run without a complete record has none, because it cannot know where its clients have been. */
     public Optional<DowntimeBound> findBound(Position position, StepContext context) {
         return checks.list(DowntimeBound.class, position).stream()
-                .filter(bound -> !RestoredRecord.existsIn(context.notes())
+                .filter(bound -> context.notes().isComplete()
                         && !StepObjections.isOverruled(context, new GateClosure(bound.name(), false).toObjection()))
                 .findFirst();
     }

@@ -26,9 +26,9 @@ public interface RunNotes {
 
     void remove(NoteKey<?> key);
 
-    /** Returns whether the run's notes and attempts show all that its move has done. After a restore, they do not. */
+    /** Returns whether the run's notes and attempts show all that its move has done. After a restore or an abandoned run, they do not. */
     default boolean isComplete() {
-        return !RestoredRecord.existsIn(this);
+        return !RestoredRecord.existsIn(this) && !FollowUp.existsIn(this);
     }
 
     /** Returns whether the note exists or may have been lost. Use it where a missing note would excuse a check. */

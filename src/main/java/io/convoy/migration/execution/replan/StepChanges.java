@@ -5,6 +5,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RollbackPolicy;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.document.StepDescriptions;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
@@ -46,7 +47,10 @@ final class StepChanges {
     List<String> describeRollback() {
         Position base = draft.base();
         if (!RollbackPolicy.canRollBack(base.plan(), RunState.inProgressAt(base.step(), base.direction()))) {
-            return List.of("The run is past its point of no return.");
+            return List.of(
+                    FollowUpPlans.isFollowUp(base.plan())
+                            ? FollowUpPlans.NO_ROLLBACK
+                            : "The run is past its point of no return.");
         }
         List<String> lines = new ArrayList<>();
         after.forEach((id, step) -> step.undo()

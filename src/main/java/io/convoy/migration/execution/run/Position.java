@@ -35,7 +35,7 @@ public record Position(ChangePlan plan, int step, Direction direction) {
         return step == other.step && direction == other.direction;
     }
 
-    /** Returns whether the move may have got to the step with this index. A restored run may have been anywhere. */
+    /** Returns whether the move may have got to the step with this index. Without a complete record, it may have been anywhere. */
     public boolean mayHaveReached(int index, RunNotes notes) {
         return index <= step || !notes.isComplete();
     }

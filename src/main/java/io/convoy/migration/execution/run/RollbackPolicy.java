@@ -2,6 +2,7 @@ package io.convoy.migration.execution.run;
 
 import io.convoy.migration.execution.run.RunState.Active;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -12,11 +13,15 @@ public final class RollbackPolicy {
 
     /**
      * Returns true until the run has completed the step that its plan marks as the point of no return. A rollback that
-     * is already in progress may always continue.
+     * is already in progress may always continue, and the run of a follow-up plan never begins one.
      */
     public static boolean canRollBack(ChangePlan plan, Active state) {
-        return state.direction() == RunState.Direction.BACK
-                || state.step() <= plan.outline().findPointOfNoReturn().orElse(Integer.MAX_VALUE);
+        return !FollowUpPlans.isFollowUp(plan) && !isPastPointOfNoReturn(plan, state);
+    }
+
+    public static boolean isPastPointOfNoReturn(ChangePlan plan, Active state) {
+        return state.direction() == RunState.Direction.FORWARD
+                && state.step() > plan.outline().findPointOfNoReturn().orElse(Integer.MAX_VALUE);
     }
 
     /** Starts a rollback at the last step that has begun. That is a later one than the current step if an amendment has interrupted it. */

@@ -8,6 +8,7 @@ import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.CancelledDowntime;
+import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.LegacyWindDownNotes;
 import io.convoy.migration.execution.notes.RecordedWarning;
@@ -32,6 +33,7 @@ import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.FiredTrigger;
 import io.convoy.migration.execution.triggers.RunTriggers;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.WorkInFlight;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -209,6 +211,7 @@ public class RunLedger {
                 new ConfirmationStore.GateId(run.id(), plannedStep.id(), upcomingStep.direction()));
         JsonStepMemory memory = store.loadMemory(run.id(), plannedStep.id(), upcomingStep.direction());
         JsonNotes runNotes = noteStore.open(run.id());
+        FollowUp.record(runNotes, FollowUpPlans.listAbandonedRuns(context.plan()));
         if (upcomingStep.workToWindDown() != WorkInFlight.NONE) {
             LegacyWindDownNotes.remove(runNotes, plannedStep.id());
         }

@@ -21,6 +21,7 @@ import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -123,7 +124,7 @@ public class RunService {
 
     private boolean hasPassedPointOfNoReturn(Run run, ChangePlan plan, Active state) {
         return plan.pointOfNoReturn()
-                .filter(pointOfNoReturn -> !RollbackPolicy.canRollBack(plan, state)
+                .filter(pointOfNoReturn -> RollbackPolicy.isPastPointOfNoReturn(plan, state)
                         || !store.listAttempts(run.id(), pointOfNoReturn, Direction.FORWARD)
                                 .isEmpty())
                 .isPresent();
@@ -293,6 +294,10 @@ public class RunService {
     public Run rollBack(RunId id, String reason, Actor actor) {
         Run run = commands.lock(id);
         requireNotFinal(run, "rolled back");
+        if (plans.findReadablePlan(run).filter(FollowUpPlans::isFollowUp).isPresent()) {
+            throw Refusal.conflict("The run of " + run.cluster()
+                    + " follows an abandoned run and cannot be rolled back. Fix the problem and retry");
+        }
         if (run.state() instanceof Active state && !RollbackPolicy.canRollBack(plans.requirePlan(run), state)) {
             throw Refusal.conflict("Run " + id
                     + " has passed the point of no return and cannot be rolled back. Fix the problem and" + " retry");

@@ -5,6 +5,7 @@ import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
+import io.convoy.migration.execution.run.RollbackPolicy;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Active;
@@ -20,8 +21,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A run with the status and attempts of each step of its plan, for display. */
-public record RunReport(Run run, List<StepReport> steps) {
+/**
+ * A run with the status and attempts of each step of its plan, for display.
+ *
+ * @param canRollBack whether the run is at a step from which its plan allows a rollback
+ */
+public record RunReport(Run run, List<StepReport> steps, boolean canRollBack) {
 
     /** The status of a step within a run. */
     public enum StepStatus {
@@ -170,7 +175,8 @@ public record RunReport(Run run, List<StepReport> steps) {
                     stepAttempts,
                     answeredAt));
         }
-        return new RunReport(run, steps);
+        return new RunReport(
+                run, steps, run.state() instanceof Active active && RollbackPolicy.canRollBack(plan, active));
     }
 
     /** Returns a copy whose current step has its rules, if it may ask. */
@@ -191,7 +197,7 @@ public record RunReport(Run run, List<StepReport> steps) {
                         current.attempts,
                         current.answeredAt,
                         rules.apply(current.planned)));
-        return new RunReport(run, all);
+        return new RunReport(run, all, canRollBack);
     }
 
     /** Returns a copy with redacted notes, and without progress that needs redaction. Earlier releases copied holds into both. */
@@ -207,7 +213,8 @@ public record RunReport(Run run, List<StepReport> steps) {
                                         .toList(),
                                 step.answeredAt,
                                 step.rules))
-                        .toList());
+                        .toList(),
+                canRollBack);
     }
 
     private static Attempt redactAttempt(Attempt attempt, UnaryOperator<String> redactor) {

@@ -103,6 +103,13 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
         return find(OF_CLUSTER, cluster.value()).firstResultOptional().map(RunRow::toRun);
     }
 
+    public Optional<Run> findLatestEndedRun(ClusterName cluster) {
+        return list(OF_CLUSTER, cluster.value()).stream()
+                .map(RunRow::toRun)
+                .filter(run -> run.state().isFinal())
+                .findFirst();
+    }
+
     /**
      * Returns a counter that increases whenever any run is created or written. It is a sum over the runs' epochs, which
      * are their optimistic-locking versions.
@@ -142,11 +149,14 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 .toList();
     }
 
-    /** Lists the names of the clusters with an active or an abandoned run. */
-    public List<String> listClustersWithUnfinishedRun() {
-        return sql.query(
-                "select distinct cluster from run where state not in ('SUCCEEDED', 'ROLLED_BACK')",
-                row -> row.getString(1));
+    /** Maps the name of each cluster with an active or an abandoned run to whether it has an abandoned one. */
+    public Map<String, Boolean> findClustersWithUnfinishedRun() {
+        return sql
+                .query(
+                        "select cluster, bool_or(state = 'ABANDONED') from run where state not in ('SUCCEEDED', 'ROLLED_BACK') group by cluster",
+                        row -> Map.entry(row.getString(1), row.getBoolean(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     public Optional<Run> findActiveRun(ClusterName cluster) {

@@ -2,16 +2,18 @@ package io.convoy.migration.execution.store;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Keeps a cluster's client endpoints with its run. At the end of a move, the inventory may name only nodes that are gone.
- * The endpoints are not used after the run, because their addresses may be given to other machines.
+ * The endpoints are not used after the run, because their addresses may be given to other machines. Only a follow-up run inherits them.
  */
 @ApplicationScoped
 public class StoredMembers {
@@ -47,7 +49,17 @@ public class StoredMembers {
     @Transactional
     public List<Endpoint> list(ClusterName cluster) {
         return runs.findActiveRun(cluster)
-                .map(run -> listIn(noteStore.open(run.id())))
+                .map(run -> listOwnOrInherited(noteStore.open(run.id())))
+                .orElse(List.of());
+    }
+
+    private List<Endpoint> listOwnOrInherited(RunNotes notes) {
+        return Stream.concat(
+                        Stream.of(notes),
+                        FollowUp.listAbandonedRuns(notes).stream().map(noteStore::open))
+                .map(StoredMembers::listIn)
+                .filter(members -> !members.isEmpty())
+                .findFirst()
                 .orElse(List.of());
     }
 }

@@ -4,6 +4,7 @@ import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlanPhases;
 import io.convoy.migration.plan.model.PlannedEffect;
@@ -155,6 +156,9 @@ public final class PlanBrief {
     }
 
     private String describeLastRollback() {
+        if (FollowUpPlans.isFollowUp(plan)) {
+            return "Never. " + FollowUpPlans.NO_ROLLBACK;
+        }
         String rollback = phases.estimateRollbacks().stream()
                 .reduce((earlier, later) -> later)
                 .map(last -> " A rollback then takes about "

@@ -4,6 +4,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.PlanPhases;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
@@ -105,7 +106,8 @@ public record PlanDocument(
     }
 
     public static PlanDocument of(ChangePlan plan) {
-        PlanPhases phases = PlanPhases.of(plan);
+        ChangePlan shown = FollowUpPlans.hideUnusedUndos(plan);
+        PlanPhases phases = PlanPhases.of(shown);
         return new PlanDocument(
                 plan,
                 PlanSerializer.digestOf(plan),
@@ -113,7 +115,7 @@ public record PlanDocument(
                 phases.all().stream()
                         .map(phase -> new Chapter(phase, groupSimilarSteps(phase.steps(), plan.cluster())))
                         .toList(),
-                listRollbackSteps(plan),
+                listRollbackSteps(shown),
                 collectDistinctNotes(plan, StepDescriptions::findClientImpact),
                 collectDistinctNotes(plan, StepDescriptions::findResidualRisk));
     }

@@ -10,6 +10,7 @@ import io.convoy.common.base.Plurals;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.Finding;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.PlanPhases;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -143,7 +144,8 @@ public final class PlanMarkdown {
     private void writeRollback() {
         writeParagraph("## Rollback");
         if (document.rollback().isEmpty()) {
-            writeParagraph("No step of this plan needs undoing.");
+            writeParagraph(
+                    FollowUpPlans.isFollowUp(plan) ? FollowUpPlans.NO_ROLLBACK : "No step of this plan needs undoing.");
             return;
         }
         writeParagraph("A rollback undoes every step that was started, in this order"

@@ -10,9 +10,10 @@ import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.notes.NetworkStatus;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlanOutline;
 import io.convoy.migration.plan.model.StepTrait;
@@ -105,22 +106,27 @@ public final class RunSignals {
      */
     private Optional<TriageAnswer> answerIfStopIsForgotten() {
         boolean stopsClients = !outline().downtimes().isEmpty() || outline().has(StepTrait.Flag.MOVES_APPLICATIONS);
-        return stopsClients && RestoredRecord.existsIn(facts.notes())
-                ? Optional.of(
-                        UNKNOWN.because("The run was restored from a backup, and may have stopped them after it."))
+        return stopsClients && !facts.notes().isComplete()
+                ? Optional.of(UNKNOWN.because(describeGap() + ", and does not know whether they were stopped."))
                 : Optional.empty();
     }
 
     /** The checks cover the servers of the recorded step. Only from the first client gate on are those all that clients may use. */
     private Optional<TriageAnswer> answerIfMoveIsForgotten() {
-        return RestoredRecord.existsIn(facts.notes())
+        return !facts.notes().isComplete()
                         && !outline()
                                 .hasBefore(
                                         StepTrait.Flag.ASKS_CLIENTS,
                                         facts.state().step() + 1)
-                ? Optional.of(UNKNOWN.because(
-                        "The run was restored from a backup, and clients may use new nodes that it does not check."))
+                ? Optional.of(
+                        UNKNOWN.because(describeGap() + ", and clients may use new nodes that it does not check."))
                 : Optional.empty();
+    }
+
+    private String describeGap() {
+        return FollowUp.existsIn(facts.notes())
+                ? "The run follows an abandoned one"
+                : "The run was restored from a backup";
     }
 
     private Optional<TriageAnswer> answerIfUnobserved() {
@@ -160,6 +166,9 @@ public final class RunSignals {
     }
 
     private String describeWayBack() {
+        if (FollowUp.existsIn(facts.notes())) {
+            return FollowUpPlans.NO_ROLLBACK;
+        }
         if (facts.state().direction() == RunState.Direction.BACK) {
             return "The run is being rolled back.";
         }

@@ -7,7 +7,6 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.execution.store.RunReport.StepReport;
 import io.convoy.migration.execution.store.RunReport.StepStatus;
-import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,10 +87,7 @@ record RunActionButton(
     }
 
     private static Optional<RunActionButton> rollbackButton(String cluster, RunReport report, RunState.Active state) {
-        boolean isPastPointOfNoReturn = report.steps().stream()
-                .limit(state.step())
-                .anyMatch(step -> step.planned().apply() instanceof GeneralStep.PointOfNoReturn);
-        if (isPastPointOfNoReturn || state.direction() == RunState.Direction.BACK) {
+        if (!report.canRollBack() || state.direction() == RunState.Direction.BACK) {
             return Optional.empty();
         }
         List<PlannedStep> stepsToUndo = new ArrayList<>(report.steps().stream()

@@ -138,7 +138,7 @@ record RunPageView(
                         found.step(),
                         "Confirm the point of no return early",
                         found.describe(),
-                        "Until then, the run can be rolled back. Convoy asks again if a condition is open then."))
+                        "Until then, the old side stays. Convoy asks again if a condition is open then."))
                 .map(asked -> new RunPageView(status, reason, currentStep, asked, instructions, phases, shown, actions))
                 .orElse(this);
     }

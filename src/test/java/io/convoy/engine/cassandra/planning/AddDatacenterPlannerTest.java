@@ -111,6 +111,7 @@ class AddDatacenterPlannerTest {
     private static AddDatacenterPlanner planner(TopologySource source) {
         return new AddDatacenterPlanner(
                 source,
+                name -> Optional.empty(),
                 new PlanningSettings() {
                     @Override
                     public String role() {

@@ -1,7 +1,6 @@
 package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.common.base.StepId;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -23,7 +22,7 @@ import java.util.Set;
 
 /**
  * Bounds the time for which clients are stopped before Convoy asks to start them on either side, going forward. The time does not count
- * while Convoy is down, cut off or paused, or the old side cannot serve, nor in an old plan, a restored run or an amended downtime. Once Convoy has asked for a start on the new side, it must never
+ * while Convoy is down, cut off or paused, or the old side cannot serve, nor in an old plan, a restored or follow-up run, or an amended downtime. Once Convoy has asked for a start on the new side, it must never
  * ask for one on the old side without a rollback.
  */
 final class DowntimeInvariant {
@@ -93,7 +92,7 @@ final class DowntimeInvariant {
                 && convoy.position().allSteps(VerifyDatacenter.class).anyMatch(step -> step.passBudget()
                         .isPresent())
                 && !hasAmendedDowntime(convoy.position())
-                && !RestoredRecord.existsIn(convoy.get(NoteStore.class).open(convoy.id()))
+                && convoy.get(NoteStore.class).open(convoy.id()).isComplete()
                 && findStoppedSide()
                         .filter(side -> cluster.ring.listMembers(side).stream()
                                         .filter(server -> !server.isUp)

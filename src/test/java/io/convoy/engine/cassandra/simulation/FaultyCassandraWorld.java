@@ -6,8 +6,10 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.review.Planner;
 import io.convoy.simulation.Beans;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.VirtualTime;
@@ -163,6 +165,18 @@ class FaultyCassandraWorld extends BusyCassandraWorld implements World {
             return 20;
         }
         return step.waitsForOperator() ? 12 : step instanceof CassandraStep.VerifyDatacenter ? 6 : 1;
+    }
+
+    @Override
+    public Optional<Planner> findFollowUpPlanner() {
+        return cluster().movesToKubernetes()
+                ? Optional.empty()
+                : Optional.of((Planner) beans.get(beans.findType("AddDatacenterPlanner")));
+    }
+
+    @Override
+    public void followFinding(Finding finding, SimulatedConvoy convoy) {
+        new FollowUpRemedies(simulated, convoy).follow(finding);
     }
 
     @Override

@@ -53,7 +53,7 @@ final class SimulatedProvisioner implements Provisioner {
 
     @Override
     public ProvisionState provide(NodeOrder order) {
-        if (cluster.link.isOpen() && ordered.add(order.node())) {
+        if (cluster.link.isOpen() && (ordered.add(order.node()) || wasDeletedByHand(order))) {
             starting.add(order.node());
             cluster.completeAt(VirtualTime.now().plus(START_TIME), () -> start(order));
             if (!cluster.link.acknowledge("orders " + order.node())) {
@@ -63,6 +63,13 @@ final class SimulatedProvisioner implements Provisioner {
         return readState(order) instanceof ProvisionState.Present present
                 ? present
                 : new ProvisionState.Underway("starting");
+    }
+
+    private boolean wasDeletedByHand(NodeOrder order) {
+        String address = findAddress(order);
+        return readState(order) instanceof ProvisionState.Absent
+                && cluster.ring.members.stream().noneMatch(server -> server.address.equals(address))
+                && cluster.ring.departed.stream().anyMatch(server -> server.address.equals(address) && !server.isLost);
     }
 
     private String findAddress(NodeOrder order) {

@@ -79,7 +79,7 @@ final class AclScenarios implements AutoCloseable {
         }
         LabSteps steps = new LabSteps(plan, rig.cluster());
         assertThat(rig.pollUntil(
-                                new CheckPartitionsHandler(rig.connections()),
+                                new CheckPartitionsHandler(rig.connections(), new KafkaRig.InMemoryDecisions()),
                                 steps.findStep("check-partitions", CheckPartitions.class),
                                 outcome -> true)
                         .toString())
@@ -130,7 +130,11 @@ final class AclScenarios implements AutoCloseable {
         PlanningSnapshotReader snapshotReader =
                 PlanningSnapshotReader.forTwoClusters(rig.connections(), Clock.systemUTC());
         return List.of(
-                new SharedClusterPlanner(rig.connections(), Clock.systemUTC()),
+                new SharedClusterPlanner(
+                        rig.connections(),
+                        name -> Optional.empty(),
+                        new KafkaRig.InMemoryDecisions(),
+                        Clock.systemUTC()),
                 TwoClusterPlanner.forDrainOut(snapshotReader, ApplicationCatalog.NONE),
                 TwoClusterPlanner.forMirrorMaker(snapshotReader, ApplicationCatalog.NONE));
     }

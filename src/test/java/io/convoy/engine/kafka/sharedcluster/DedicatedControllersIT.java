@@ -109,7 +109,7 @@ class DedicatedControllersIT {
         assertThat(steps.findStep("share-votes", MoveControllers.class).voters())
                 .containsExactly(1, 2, 3, 17, 18, 19);
         rig.completeStep(
-                new CheckPartitionsHandler(rig.connections()),
+                new CheckPartitionsHandler(rig.connections(), new KafkaRig.InMemoryDecisions()),
                 steps.findStep("check-partitions", CheckPartitions.class));
 
         steps.provisionNodes("provision-controllers-dc_new");

@@ -52,6 +52,7 @@ class LinkThroughputTest {
                 migration.traffic(),
                 Set.of(),
                 Optional.empty(),
-                Optional.of(roundTrip));
+                Optional.of(roundTrip),
+                Map.of());
     }
 }

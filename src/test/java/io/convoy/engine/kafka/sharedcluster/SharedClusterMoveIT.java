@@ -116,7 +116,7 @@ class SharedClusterMoveIT {
     @Order(2)
     void theStaticQuorumIsUpgradedAndNewBrokersJoin() {
         rig.completeStep(
-                new CheckPartitionsHandler(rig.connections()),
+                new CheckPartitionsHandler(rig.connections(), new KafkaRig.InMemoryDecisions()),
                 steps.findStep("check-partitions", CheckPartitions.class));
         rig.completeStep(
                 new UpgradeQuorumHandler(rig.connections()), steps.findStep("upgrade-quorum", UpgradeQuorum.class));

@@ -7,6 +7,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.Step;
@@ -210,6 +211,16 @@ class FaultyKafkaWorld implements World {
     private Optional<OperatorRequest> findRequest() {
         RunService runs = beans.get(RunService.class);
         return runs.find(operator.orElseThrow().convoy().id()).flatMap(runs::findRequest);
+    }
+
+    @Override
+    public Optional<Planner> findFollowUpPlanner() {
+        return Optional.of((Planner) beans.get(beans.findType("SharedClusterPlanner")));
+    }
+
+    @Override
+    public void followFinding(Finding finding, SimulatedConvoy convoy) {
+        operator.orElseThrow().followFinding(finding);
     }
 
     @Override

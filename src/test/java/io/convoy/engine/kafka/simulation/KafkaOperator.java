@@ -7,12 +7,14 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunOverrides;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.network.LostNodeService;
+import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.ResetRequest;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -110,6 +112,35 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
         return true;
     }
 
+    /** Follows a finding of the plan after an abandoned run. */
+    void followFinding(Finding finding) {
+        if (finding.remedy().contains("to the side of its leader")) {
+            kafka.listPartitions()
+                    .filter(partition -> finding.message().contains(partition.id.toString())
+                            && !partition.isBeingReassigned()
+                            && kafka.live.contains(partition.leader))
+                    .forEach(this::gatherAtLeader);
+        } else if (finding.remedy().contains("Give every client the new bootstrap.servers")) {
+            restartClients(true);
+        } else if (finding.severity() == Finding.Severity.BLOCKER
+                && !followRemedy(finding.remedy())
+                && finding.remedy().startsWith("Start them again")) {
+            kafka.change(() -> kafka.network.machines.values().forEach(machine -> machine.isEnabled = true));
+        }
+    }
+
+    private void gatherAtLeader(VirtualPartition partition) {
+        List<Integer> replicas = Stream.of(List.of(partition.leader), partition.replicas, kafka.live)
+                .flatMap(Collection::stream)
+                .distinct()
+                .filter(id -> kafka.live.contains(id) && kafka.isNew(id) == kafka.isNew(partition.leader))
+                .limit(partition.factor)
+                .toList();
+        if (replicas.size() == partition.factor) {
+            owners.request(() -> kafka.reassign(partition, replicas, true));
+        }
+    }
+
     /** Replaces a voter's successor that has another id, if the cluster can spare its replicas. */
     private boolean restoreVoterId() {
         for (int id : kafka.quorum.voters.keySet()) {
@@ -182,7 +213,7 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
     }
 
     void replace(Machine dead, boolean keepsId) {
-        if (convoy.state().isFinal()
+        if ((convoy.state().isFinal() && !(convoy.state() instanceof RunState.Abandoned))
                 || kafka.network.machines.containsKey(dead.address)
                 || kafka.network.pendingOrders.containsKey(dead.address)) {
             return;

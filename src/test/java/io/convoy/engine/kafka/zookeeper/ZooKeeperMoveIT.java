@@ -168,7 +168,7 @@ class ZooKeeperMoveIT {
     @Order(1)
     void newServersObserveAndNewBrokersUseOnlyThem() {
         rig.completeStep(
-                new CheckPartitionsHandler(rig.connections()),
+                new CheckPartitionsHandler(rig.connections(), new KafkaRig.InMemoryDecisions()),
                 steps.findStep("check-partitions", CheckPartitions.class));
         steps.provisionNodes("provision-zookeeper");
         assertThat(COMMANDS.listAllowedCommands(ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
