@@ -107,8 +107,15 @@ final class TopicOwners {
     private String createApplication(Chosen chosen) {
         String topic = "late" + ++createdTopics;
         createTopic(topic, chosen);
+        int earlierClients = clients.all.size();
         clients.addApplication(topic, 1, SharedClusterShape.BUSY, SharedClusterShape.BUSY);
-        clients.all.forEach(client -> client.hasNewBootstrapServers = clients.all.get(0).hasNewBootstrapServers);
+        // The majority decides, because one client may have been forgotten.
+        boolean haveMostMoved = 2
+                        * clients.all.stream()
+                                .filter(client -> client.hasNewBootstrapServers)
+                                .count()
+                > earlierClients;
+        clients.all.stream().skip(earlierClients).forEach(client -> client.hasNewBootstrapServers = haveMostMoved);
         return topic;
     }
 
