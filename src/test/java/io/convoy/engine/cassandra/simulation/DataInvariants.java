@@ -46,6 +46,7 @@ final class DataInvariants {
     private final Map<String, Map<SampleRow, Cell>> dueByNewDatacenter = new HashMap<>();
     private final Set<Cell> destroyedDeletions = new HashSet<>();
     private final Map<Cell, Set<String>> datacentersAtDeletion = new HashMap<>();
+    private final Map<Cell, Set<Server>> unrepairedBeforeMove = new HashMap<>();
     private int checkedPlacement = -1;
 
     /** Creates the invariants. The predicate tells for which keyspaces the plan warns that deleted rows can come back. */
@@ -65,6 +66,13 @@ final class DataInvariants {
         (haveReplicasMoved ? rows.listAll() : rows.changed.stream().filter(rows::exists)).forEach(row -> {
             if (row.acknowledged.kind() == Cell.Kind.TOMBSTONE) {
                 datacentersAtDeletion.computeIfAbsent(row.acknowledged, deletion -> listDatacenters(row));
+                unrepairedBeforeMove.computeIfAbsent(
+                        row.acknowledged,
+                        deletion -> listDatacenters(row).stream().anyMatch(name -> name.startsWith("new"))
+                                ? Set.of()
+                                : row.cells.keySet().stream()
+                                        .filter(server -> row.readOn(server).isValue())
+                                        .collect(Collectors.toSet()));
             }
             recordDestroyedDeletion(row);
             cluster.clients.listApplications().forEach(application -> checkReadable(row, application));
@@ -98,7 +106,8 @@ final class DataInvariants {
         }
         if (Exemption.DESTROYED_BY_FAULT.applyIf(rows.damaged.contains(row))
                 || Exemption.DESTROYED_DELETION.applyIf(destroyedDeletions.contains(promised))
-                || Exemption.PURGED_DELETION.applyIf(row.canPurge(promised) && isRevivalAccepted(row, application))) {
+                || Exemption.PURGED_DELETION.applyIf(row.canPurge(promised) && isRevivalAccepted(row, application))
+                || Exemption.UNREPAIRED_BEFORE_MOVE.applyIf(isRevivedWithoutMove(row, promised, application))) {
             promises.remove(row);
             return;
         }
@@ -113,6 +122,14 @@ final class DataInvariants {
                 ? Invariant.DURABILITY.violated("unreadable", clients + " can miss " + describe(row, promised))
                 : Invariant.INTEGRITY.violated(
                         "resurrected", clients + " can read the deleted " + row + ": " + row.cells);
+    }
+
+    /** The old side can purge a deletion while its clients are away. Only replicas that had missed it before the move may have the value. */
+    private boolean isRevivedWithoutMove(SampleRow row, Cell deletion, Application application) {
+        return row.canPurge(deletion)
+                && ring.listReplicas(row, application.datacenter).stream()
+                        .filter(replica -> row.readOn(replica).isValue())
+                        .allMatch(unrepairedBeforeMove.getOrDefault(deletion, Set.of())::contains);
     }
 
     /** The plan's warning covers only the new side. A rollback may pull such rows only into a table that the operator has waived for it. */
