@@ -54,7 +54,11 @@ final class SharedClusterPlanner implements SnapshotPlanner {
                 toMigration(snapshot, observed -> observed.withDetails(connections, clock.instant()));
         return findFollowUp(migration)
                 .map(followUp -> followUp.buildPlan(fleet))
-                .orElseGet(() -> SharedClusterPlanBuilder.build(fleet, migration));
+                .orElseGet(() -> SharedClusterPlanBuilder.build(fleet, migration)
+                        .withFindings(abandonedMoves
+                                .find(migration.nodes().cluster().name())
+                                .map(SharedClusterFollowUp::explainUnreadableCluster)
+                                .orElse(List.of())));
     }
 
     /**

@@ -55,6 +55,23 @@ public final class SharedClusterFollowUp {
                 observed.downSourceNodes().stream().map(PlannedNode::name).toList());
     }
 
+    /** A run that ends while its fork restarts the anchor leaves the brokers without ZooKeeper. */
+    public static List<Finding> explainUnreadableCluster(AbandonedMove move) {
+        return move.findSteps(KafkaStep.ForkMetadata.class)
+                .map(fork -> fork.servers().get(0).node())
+                .map(
+                        anchor -> new Finding(
+                                Finding.Severity.WARNING,
+                                "metadata",
+                                "The abandoned run may have stopped " + anchor
+                                        + " during its fork, so that the brokers have no ZooKeeper.",
+                                "Only if " + anchor
+                                        + " is stopped, and another new server runs with a zoo.cfg that lists no old server: start "
+                                        + anchor
+                                        + " with its data and the same list of servers, without peerType and zoo.cfg.dynamic*. Then plan again."))
+                .toList();
+    }
+
     public ChangePlan buildPlan(String fleet) {
         if (!hasNewBrokers()) {
             return SharedClusterPlanBuilder.build(fleet, migration);

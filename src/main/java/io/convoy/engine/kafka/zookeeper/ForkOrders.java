@@ -17,14 +17,14 @@ import java.util.Optional;
  * cluster's provisioner carries them out, or asks the operator to do so.
  */
 @Singleton
-class ForkOrders implements OrderSource {
+public class ForkOrders implements OrderSource {
 
     @Override
     public Optional<ProvisionNodes> findReconfiguration(Step step) {
         return step instanceof ForkMetadata fork ? Optional.of(toProvisionStep(fork)) : Optional.empty();
     }
 
-    static NodeOrder buildOrder(Cluster cluster, ForkMetadata step, PlannedServer server) {
+    public static NodeOrder buildOrder(Cluster cluster, ForkMetadata step, PlannedServer server) {
         return NodeOrder.of(cluster, toProvisionStep(step), toPlannedNode(step, server));
     }
 

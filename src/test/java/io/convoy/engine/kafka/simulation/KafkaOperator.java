@@ -2,13 +2,18 @@ package io.convoy.engine.kafka.simulation;
 
 import static io.convoy.simulation.SimulatedConvoy.OPERATOR;
 
+import io.convoy.engine.kafka.zookeeper.ForkOrders;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunOverrides;
 import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.execution.store.AbandonedMoves;
 import io.convoy.migration.network.LostNodeService;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.KafkaStep;
+import io.convoy.migration.provision.ProvisionState;
+import io.convoy.migration.provision.Provisioner;
+import io.convoy.migration.provision.ProvisionerSelector;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
@@ -112,6 +117,18 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
         return true;
     }
 
+    private void startAnchor() {
+        Provisioner provisioner = convoy.get(ProvisionerSelector.class).provisionerFor(convoy.entry());
+        convoy.get(AbandonedMoves.class)
+                .find(convoy.entry().name())
+                .orElseThrow()
+                .findSteps(KafkaStep.ForkMetadata.class)
+                .map(fork -> ForkOrders.buildOrder(
+                        convoy.entry(), fork, fork.servers().get(0)))
+                .filter(order -> provisioner.readState(order) instanceof ProvisionState.Stopped)
+                .forEach(order -> convoy.submit(() -> provisioner.reconfigure(order)));
+    }
+
     /** Follows a finding of the plan after an abandoned run. */
     void followFinding(Finding finding) {
         if (finding.remedy().contains("to the side of its leader")) {
@@ -120,6 +137,8 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
                             && !partition.isBeingReassigned()
                             && kafka.live.contains(partition.leader))
                     .forEach(this::gatherAtLeader);
+        } else if (finding.remedy().contains("with its data and the same list of servers")) {
+            startAnchor();
         } else if (finding.remedy().contains("Give every client the new bootstrap.servers")) {
             restartClients(true);
         } else if (finding.severity() == Finding.Severity.BLOCKER
