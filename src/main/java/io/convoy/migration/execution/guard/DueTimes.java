@@ -1,7 +1,9 @@
 package io.convoy.migration.execution.guard;
 
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.GeneralStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -36,9 +38,15 @@ public record DueTimes(Map<String, Call> calls) {
         save(check, new Call(context.now(), 0, Optional.of(delay)), context);
     }
 
-    static boolean isDue(CheckRow row, StepContext context) {
+    /** After a failure or with work in progress, no further step and no point of no return passes without another call. */
+    static boolean isDue(CheckRow row, Position position, StepContext context) {
+        boolean isAtPointOfNoReturn = position.currentSteps(GeneralStep.PointOfNoReturn.class)
+                .findAny()
+                .isPresent();
         return row.interval()
                 .flatMap(interval -> findCall(row.type(), context)
+                        .filter(call -> call.delay.isEmpty()
+                                || !(isAtPointOfNoReturn || call.at.isBefore(context.attemptStarted())))
                         .map(call -> call.at.plus(call.delay.orElse(
                                 interval.base().plus(interval.perItem().multipliedBy(call.items))))))
                 .filter(context.now()::isBefore)

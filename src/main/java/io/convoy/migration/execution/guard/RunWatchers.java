@@ -60,7 +60,7 @@ public final class RunWatchers {
 
     private void callIfDue(Checks.Entry<? extends PeriodicCheck> entry, Runnable work) {
         PeriodicCheck check = entry.check();
-        if ((DueTimes.isDue(entry.row(), context) || check.isUrgent(position, context))
+        if ((DueTimes.isDue(entry.row(), position, context) || check.isUrgent(position, context))
                 && check.hasWork(position, context)) {
             boolean hasSucceeded = false;
             try {

@@ -12,6 +12,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.GeneralStep.Gate;
+import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.Undo;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,8 @@ class RunWatchersTest {
 
     private final RunNotes notes = JsonNotes.empty();
     private final List<String> calls = new ArrayList<>();
+    private Instant stepStart = Instant.EPOCH;
+    private Position position = POSITION;
     private BooleanSupplier identity = () -> true;
     private Consumer<StepContext> work = context -> {};
 
@@ -113,12 +116,39 @@ class RunWatchersTest {
         assertThat(pollAt(120)).containsExactly("id", "task", "watcher");
     }
 
+    @Test
+    void aFailedCheckIsRepeatedAtTheNextStepAndAtThePointOfNoReturn() {
+        work = context -> {
+            throw new IllegalStateException("timeout");
+        };
+        pollAt(0);
+        stepStart = Instant.ofEpochSecond(1);
+
+        assertThat(pollAt(1)).containsExactly("id", "task", "WATCHER_FAILED");
+        assertThat(pollAt(2)).isEmpty();
+        position = new Position(
+                RunRig.plan(
+                        CLUSTER.name(),
+                        List.of(RunRig.step("pass", new PointOfNoReturn("Sure?"), Undo.none("It is a test.")))),
+                0,
+                Direction.FORWARD);
+        assertThat(pollAt(3)).containsExactly("id", "task", "WATCHER_FAILED");
+    }
+
     private List<String> pollAt(long second) {
         calls.clear();
         Instant now = Instant.ofEpochSecond(second);
         StepContext context = new StepContext(
-                StepDriver.RUN, StepDriver.STEP, Direction.FORWARD, CLUSTER, 1, now, now, Optional.empty(), notes);
-        RunWatchers.watch(new Recorder(), POSITION, context)
+                StepDriver.RUN,
+                StepDriver.STEP,
+                Direction.FORWARD,
+                CLUSTER,
+                1,
+                now,
+                stepStart,
+                Optional.empty(),
+                notes);
+        RunWatchers.watch(new Recorder(), position, context)
                 .orElseThrow()
                 .listConditions()
                 .forEach(condition -> calls.add(condition.code()));
