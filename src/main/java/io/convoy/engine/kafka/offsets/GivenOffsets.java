@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
-/** The run note with the offsets that a moved group has got or left in the destination. It is kept while the group is idle. */
+/** The run note with the offsets that a moved group has got or left in the destination. Each renewal updates it. */
 record GivenOffsets(String group, List<GivenOffset> offsets) {
 
     private static final NoteKey<GivenOffsets> KEY = new NoteKey<>("kafka/given-offsets", GivenOffsets.class);

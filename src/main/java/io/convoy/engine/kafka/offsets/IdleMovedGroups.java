@@ -58,18 +58,19 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
      * retention only in a group that never had a member. Any other expires once, and is then restored as such a group.
      */
     public void renewOffsets() {
-        Map<String, GroupOffsetAdmin.Group> idle = readIdle(destination.listConsumerGroups());
+        Map<String, GroupOffsetAdmin.Group> moved = readMoved(destination.listConsumerGroups());
         Map<String, Map<PartitionId, OffsetAndMetadata>> unchanged = new TreeMap<>();
-        idle.forEach((name, group) -> {
-            if (isUnchanged(name, group)) {
+        moved.forEach((name, group) -> {
+            if (!group.isActive() && isUnchanged(name, group)) {
                 unchanged.put(name, group.offsets());
             }
         });
         destination.groupOffsetAdmin().commit(unchanged).forEach(this::logRefusal);
         GivenOffsets.listIn(context.notes()).stream()
-                .filter(given -> !idle.containsKey(given.group()))
+                .filter(given -> !moved.containsKey(given.group()))
                 .forEach(given -> given.removeFrom(context.notes()));
-        idle.forEach((name, group) -> GivenOffsets.save(context.notes(), name, group.offsets()));
+        // An active group may stop and expire while Convoy cannot read it.
+        moved.forEach((name, group) -> GivenOffsets.save(context.notes(), name, group.offsets()));
     }
 
     /**
@@ -97,15 +98,20 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
     }
 
     private Map<String, GroupOffsetAdmin.Group> readIdle(List<GroupState> groups) {
+        Map<String, GroupOffsetAdmin.Group> idle =
+                readMoved(groups.stream().filter(group -> !group.hasMembers()).toList());
+        idle.values().removeIf(GroupOffsetAdmin.Group::isActive);
+        return idle;
+    }
+
+    private Map<String, GroupOffsetAdmin.Group> readMoved(List<GroupState> groups) {
         Set<String> moved = groups.stream()
-                .filter(group -> !group.hasMembers() && !group.committed().isEmpty())
+                .filter(group -> !group.committed().isEmpty())
                 .map(GroupState::name)
                 .filter(this::isMoved)
                 .collect(Collectors.toCollection(TreeSet::new));
-        Map<String, GroupOffsetAdmin.Group> idle = new TreeMap<>(
+        return new TreeMap<>(
                 moved.isEmpty() ? Map.of() : destination.groupOffsetAdmin().read(moved, this::logRefusal));
-        idle.values().removeIf(GroupOffsetAdmin.Group::isActive);
-        return idle;
     }
 
     private void logRefusal(String group, String reason) {
