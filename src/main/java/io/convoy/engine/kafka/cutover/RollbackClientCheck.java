@@ -97,13 +97,16 @@ public final class RollbackClientCheck implements StepPrecondition {
             return Optional.of(Outcome.waiting("Convoy checks that the clients have restarted", interval));
         }
         List<ClientObservation> clients = pollClients(watch, cutover, context);
+        RollbackWatch updated = context.notes().find(RollbackWatch.KEY).orElseThrow();
         Optional<Outcome> obstacle = StepObjections.raise(
                 RunCode.CLIENTS_REMAIN,
                 context,
                 "The new brokers keep running. "
-                        + (clients.isEmpty() ? "The producers cannot be read" : describe(clients, cutover)),
-                ClientObservation.toObjections(
-                        clients, context.notes().find(RollbackWatch.KEY).flatMap(RollbackWatch::findFailure)),
+                        + (clients.isEmpty() ? "The producers cannot be read" : describe(clients, cutover))
+                        + (updated.hasUnlistedProducer()
+                                ? ". The brokers no longer list some of them, so waive those after their restart"
+                                : ""),
+                ClientObservation.toObjections(clients, updated.findFailure()),
                 interval);
         if (obstacle.isEmpty()) {
             context.notes().put(RollbackWatch.KEY, RollbackWatch.ofNoClients(context.now()));

@@ -63,10 +63,15 @@ record RollbackWatch(Set<String> memberIds, Set<String> producers, ProducerWatch
                                 .filter(member -> memberIds.contains(member.id()))
                                 .map(member ->
                                         ClientObservation.ofNotRestarted(member.name(), member.toObservedClient())),
-                        writes.writing().stream()
+                        Stream.concat(writes.writing().stream(), writes.findForgotten())
                                 .filter(trace -> producers.contains(trace.identity()))
                                 .map(trace -> ClientObservation.ofNotRestarted(trace.name(), trace.toObservedClient())))
                 .toList();
+    }
+
+    /** Returns whether the brokers have ceased to list a producer that had not restarted, as after the deletion of its topic. */
+    boolean hasUnlistedProducer() {
+        return writes.findForgotten().map(ProducerTrace::identity).anyMatch(producers::contains);
     }
 
     Optional<String> findFailure() {

@@ -237,6 +237,9 @@ class FaultyKafkaWorld implements World {
                                     .filter(client -> clientList.isListedAsNotRestarted(client, message))
                                     .toList(),
                             false);
+            if (message.contains("waive those after their restart")) {
+                operator.orElseThrow().waiveClients(message);
+            }
             return true;
         }
         return operator.orElseThrow().followRemedy(message);

@@ -91,12 +91,7 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
             record("deletes the stray znode");
             zooKeeper.removeStrayClient();
         } else if (message.contains("Check their bootstrap.servers, then waive them")) {
-            Set<String> names = CLIENT_OBJECTION
-                    .matcher(message)
-                    .results()
-                    .map(MatchResult::group)
-                    .collect(Collectors.toCollection(TreeSet::new));
-            record("waives " + names);
+            Set<String> names = waiveClients(message);
             clients.all.stream()
                     .filter(client -> (names.contains("client:" + client.name)
                                     || names.contains("client:producer-id=" + clients.getProducerId(client)))
@@ -105,8 +100,7 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
                         client.hasNewBootstrapServers = true;
                         clients.restart(client);
                     });
-            convoy.submit(
-                    () -> convoy.get(RunOverrides.class).waiveObjections(convoy.id(), names, "checked", OPERATOR));
+
         } else if (message.contains("replace a lost one under the same node.id")) {
             return restoreVoterId();
         } else if (message.contains("remove them from the quorum")) {
@@ -115,6 +109,17 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
             return resetThrottles(new ResetRequest(message));
         }
         return true;
+    }
+
+    Set<String> waiveClients(String message) {
+        Set<String> names = CLIENT_OBJECTION
+                .matcher(message)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(TreeSet::new));
+        record("waives " + names);
+        convoy.submit(() -> convoy.get(RunOverrides.class).waiveObjections(convoy.id(), names, "checked", OPERATOR));
+        return names;
     }
 
     private void startAnchor() {
