@@ -35,6 +35,7 @@ import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -156,10 +157,12 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         List<Integer> brokersToUncordon = Stream.concat(retiringBrokers.stream(), step.destination().stream())
                 .toList();
         uncordonTracker.uncordonNewBrokers(context.run(), cordons.filterLive(brokersToUncordon), cordons::uncordon);
-        MissingBrokerStatus missingBrokers = missingBrokerTracker
-                .update(context.run(), step, view, context.now())
-                .markAsLost(retiringBrokers)
-                .markAsLost(LostNode.listBrokerIds(context.notes()));
+        MissingBrokerStatus absent = missingBrokerTracker.update(context.run(), step, view, context.now());
+        if (DroppedBrokers.add(absent.lostBrokers(), context.notes())) {
+            return Outcome.waiting("The partitions move without the missing brokers", Duration.ZERO);
+        }
+        MissingBrokerStatus missingBrokers =
+                absent.markAsLost(retiringBrokers).markAsLost(LostNode.listBrokerIds(context.notes()));
         FullScan scan = new FullScan(scanStart, view, loadDecision(step, context, view), !retiringBrokers.isEmpty());
         ReassignmentMemory stepMemory = scan.record(context, memory.get().orElse(ReassignmentMemory.EMPTY));
         memory.set(stepMemory);
@@ -344,7 +347,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         boolean movesBack = decision.to().replicas().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(broker -> step.source().contains(broker.value()));
-        return movesBack ? decision.reversed() : decision;
+        return DroppedBrokers.load(context.notes())
+                .explain(movesBack ? decision.reversed() : decision, view.partitions());
     }
 
     private static ReassignmentRequest buildRequest(
