@@ -179,6 +179,8 @@ class FaultyKafkaWorld implements World {
                                             : isForgottenInRollback(client)))
                                     .toList(),
                             isForward);
+            clients.all.forEach(client -> client.restartsWhenLeftBehind =
+                    !isForward && client.hasNewBootstrapServers ? client.restarts : Integer.MAX_VALUE);
         }
     }
 

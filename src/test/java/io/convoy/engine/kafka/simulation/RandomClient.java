@@ -37,6 +37,9 @@ final class RandomClient {
     boolean hasNewBootstrapServers;
     int restarts;
 
+    /** The restarts until the owners answered a rollback without this client. A later one looks like its return. */
+    int restartsWhenLeftBehind = Integer.MAX_VALUE;
+
     /** Since when a new broker that this client cannot reach has led one of its partitions. */
     Optional<Instant> cutOffSince = Optional.empty();
 

@@ -126,6 +126,7 @@ final class SharedClusterInvariants {
                 .noneMatch(other -> !other.equals(machine) && other.isNew == machine.isNew && other.isEnabled)) {
             clients.all.stream()
                     .filter(client -> client.hasNewBootstrapServers == machine.isNew)
+                    .filter(client -> !Exemption.UNSEEN_CLIENT.applyIf(client.restarts > client.restartsWhenLeftBehind))
                     .forEach(client -> breaches.add(Invariant.PROTECTION.violated(
                             "no-bootstrap-server",
                             "Convoy stops the last broker that " + client.name + " can start from")));
