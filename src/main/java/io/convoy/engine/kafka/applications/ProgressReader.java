@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Updates the {@link ApplicationProgress} of released applications from one poll's view of both clusters. */
@@ -257,10 +259,15 @@ final class ProgressReader {
         return new TopicProgress(name, known.isAbandoned(), sourceEnd, readings, growth);
     }
 
+    /** An offset beyond the end is that of a deleted topic, and MirrorMaker will copy the new one from its start. */
     private boolean isCopied(String topic) {
+        Map<PartitionId, LogSpan> logs = selectLogs(route.source(), topic);
+        Function<PartitionId, Optional<Long>> copied = clusters.readCopiedOffsets(route.source(), route.destination());
         return MirrorBacklog.findBacklog(
-                        selectLogs(route.source(), topic),
-                        clusters.readCopiedOffsets(route.source(), route.destination()),
+                        logs,
+                        id -> copied.apply(id)
+                                .filter(offset -> offset
+                                        <= Objects.requireNonNull(logs.get(id)).end()),
                         clusters.openLogs(route.source()))
                 .isEmpty();
     }
