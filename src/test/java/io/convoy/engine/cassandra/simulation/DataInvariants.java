@@ -106,6 +106,8 @@ final class DataInvariants {
         }
         if (Exemption.DESTROYED_BY_FAULT.applyIf(rows.damaged.contains(row))
                 || Exemption.DESTROYED_DELETION.applyIf(destroyedDeletions.contains(promised))
+                || Exemption.MINORITY_DELETION.applyIf(
+                        cluster.allowance.allowsMinorityDeletion(row, promised, application.datacenter))
                 || Exemption.PURGED_DELETION.applyIf(row.canPurge(promised) && isRevivalAccepted(row, application))
                 || Exemption.UNREPAIRED_BEFORE_MOVE.applyIf(isRevivedWithoutMove(row, promised, application))) {
             promises.remove(row);

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a plan allows where its time for passes does not suffice. Both allowances need a fault that has destroyed a copy of
- * that very row, after the pass in question began.
+ * What a plan allows where its time for passes does not suffice. Each allowance needs a fault that has destroyed a copy of
+ * that very row.
  */
 final class PassAllowance {
 
@@ -53,6 +53,19 @@ final class PassAllowance {
                                                 && !copy.getValue().isBefore(pass.getValue()))
                                         .count()
                                 > 1);
+    }
+
+    /** A joint failure of the leaving side has left the deletion on a minority, and there is no time to pull from every replica. */
+    boolean allowsMinorityDeletion(SampleRow row, Cell deletion, String datacenter) {
+        return isOutOfTime
+                && deletion.kind() == Cell.Kind.TOMBSTONE
+                && row.lostCopies.entrySet().stream()
+                                .filter(copy -> copy.getKey().datacenter.equals(findOtherSide(datacenter))
+                                        && deletion.isNewerThan(row.readOn(copy.getKey()))
+                                        && deletion.isOlderThan(VirtualTime.since(copy.getValue())
+                                                .minusSeconds(1)))
+                                .count()
+                        > 1;
     }
 
     private static String findOtherSide(String datacenter) {
