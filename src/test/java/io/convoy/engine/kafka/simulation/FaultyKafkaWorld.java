@@ -268,7 +268,24 @@ class FaultyKafkaWorld implements World {
         }
     }
 
+    /** A waived cutover leaves its question about producers without an id to the point of no return. Their late owners then act as at the cutover's. */
+    private void followEarlyQuestion(SimulatedConvoy convoy) {
+        List<RandomClient> late = clients.all.stream()
+                .filter(client -> client.usesLibrdkafka && !client.hasNewBootstrapServers)
+                .toList();
+        if (!late.isEmpty()) {
+            convoy.get(RunService.class).findEarlyQuestion(convoy.run()).ifPresent(question -> operator.orElseThrow()
+                    .restartClients(
+                            late.stream()
+                                    .filter(client -> Exemption.UNSEEN_CLIENT.applyIf(
+                                            question.doubts().toString().contains("topic=" + client.topic)))
+                                    .toList(),
+                            true));
+        }
+    }
+
     private void followCutover(String message) {
+        followEarlyQuestion(operator.orElseThrow().convoy());
         if (!haveOwnersBeenAsked) {
             haveOwnersBeenAsked = true;
             clients.all.stream()
