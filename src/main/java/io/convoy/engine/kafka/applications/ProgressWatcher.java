@@ -10,6 +10,7 @@ import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -85,7 +86,8 @@ public final class ProgressWatcher implements RunWatcher {
                 .or(() -> moved.stream()
                         .flatMap(progress -> progress.describeOutdated(route.destination(), context).stream())
                         .findFirst()
-                        .map(reason -> Outcome.waiting(reason, AWAIT_INTERVAL)));
+                        // This wait ends at the client's own timeout, which may exceed the step's limit.
+                        .map(reason -> new Outcome.Waiting(Progress.unmeasured(reason), AWAIT_INTERVAL, true)));
     }
 
     private List<ApplicationProgress> readProgress(ClientRoute route, Position position, StepContext context) {
