@@ -67,7 +67,7 @@ final class CassandraFlows {
             flows.add(Group.CONVOY.connectTo(group, added.contains(group) ? newPort : oldPort, Kind.MANAGEMENT, "CQL"));
         }
         long bytes = clusterMigration.datacenterMigrations().stream()
-                .mapToLong(each -> each.estimateDataSize().bytes())
+                .mapToLong(each -> each.volume().estimateDataSize().bytes())
                 .sum();
         return new GeneralStep.JoinNetworks(flows, bytes)
                 .insertInto(plan, step -> step.phase().equals(ProvisionPhase.PHASE));

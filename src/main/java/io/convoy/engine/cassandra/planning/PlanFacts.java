@@ -183,7 +183,7 @@ public final class PlanFacts {
     }
 
     private static void addDataSizeFact(DatacenterMigration migration, List<Fact> facts) {
-        ByteSize dataSize = migration.estimateDataSize();
+        ByteSize dataSize = migration.volume().estimateDataSize();
         facts.add(new Fact("data." + migration.source(), "at most " + dataSize, Weight.INFORMATIVE));
     }
 

@@ -16,7 +16,6 @@ import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.migration.plan.model.PlannedNode;
-import io.convoy.migration.plan.model.Replication;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -323,65 +322,8 @@ public record DatacenterMigration(
                 .toList();
     }
 
-    /**
-     * Estimates the size of the source datacenter's data, rounded up to a power of two. The result is zero if neither
-     * the ring nor the inventory gives a size.
-     */
-    public ByteSize estimateDataSize() {
-        return new ByteSize(
-                        observedTopology.isPresent()
-                                ? (long) (observedBytes() * includedDataFraction())
-                                : inventoryBytes())
-                .roundUpToPowerOfTwo();
-    }
-
-    /** Estimates the data of an average new node, allowing for keyspaces whose replication factor changes. */
-    long estimateBytesPerTargetNode() {
-        Map<String, ByteSize> sizes =
-                observedTopology.map(Topology::sizeByKeyspace).orElse(Map.of());
-        double before = 0;
-        double after = 0;
-        for (KeyspaceMigration keyspace : keyspaces()) {
-            Replication replication = keyspace.preparedReplication();
-            int allReplicas = replication.factors().values().stream()
-                    .mapToInt(Integer::intValue)
-                    .sum();
-            double replicaBytes = (double)
-                            sizes.getOrDefault(keyspace.name(), new ByteSize(0)).bytes()
-                    / allReplicas;
-            before += replicaBytes * replication.replicasIn(source);
-            after += replicaBytes * keyspace.expandedReplication().replicasIn(targetName());
-        }
-        long bytes = observedTopology.isPresent() ? observedBytes() : inventoryBytes();
-        return Math.round(bytes * (before == 0 ? 1 : after / before) / target().nodeCount());
-    }
-
-    /** Returns how much of this migration's data the fullest source node holds, or their average if none was observed. */
-    long measureFullestNode() {
-        return observedTopology.isPresent()
-                ? (long) (includedDataFraction()
-                        * membersIn(source).stream()
-                                .mapToLong(member -> member.load().bytes())
-                                .max()
-                                .orElse(0))
-                : inventoryBytes() / Math.max(1, sourceNodes().size());
-    }
-
-    /**
-     * Returns the fraction of the source's data that lies in the keyspaces of this migration. It is based on keyspace
-     * sizes, which may be known for only some nodes.
-     */
-    private double includedDataFraction() {
-        Map<String, ByteSize> sizeByKeyspace =
-                observedTopology.map(Topology::sizeByKeyspace).orElse(Map.of());
-        double totalBytes =
-                sizeByKeyspace.values().stream().mapToLong(ByteSize::bytes).sum();
-        double includedBytes = sizeByKeyspace.entrySet().stream()
-                .filter(keyspace ->
-                        keyspaceFilter.isEmpty() || keyspaceFilter.get().contains(keyspace.getKey()))
-                .mapToLong(keyspace -> keyspace.getValue().bytes())
-                .sum();
-        return totalBytes == 0 ? 1 : includedBytes / totalBytes;
+    public DataVolume volume() {
+        return new DataVolume(this);
     }
 
     private static Topology sortTopology(Topology topology) {
@@ -401,18 +343,6 @@ public record DatacenterMigration(
                 topology.streamLimit(),
                 topology.streamsEntireSstables(),
                 topology.configuration());
-    }
-
-    private long observedBytes() {
-        return membersIn(source).stream()
-                .mapToLong(member -> member.load().bytes())
-                .sum();
-    }
-
-    /** Estimates the source datacenter's data as its nodes' share of the cluster size that the inventory states. */
-    private long inventoryBytes() {
-        long totalBytes = cluster.dataSize().map(ByteSize::bytes).orElse(0L);
-        return totalBytes / cluster.nodeCount() * sourceNodes().size();
     }
 
     private static PlannedNode toPlannedNode(RingMember member, Optional<PlannedNode> inventoryNode) {

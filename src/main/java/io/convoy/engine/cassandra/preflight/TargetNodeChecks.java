@@ -96,7 +96,7 @@ final class TargetNodeChecks {
      */
     static Optional<Finding> checkDeclaredDiskSize(DatacenterMigration migration) {
         return migration.targetDatacenter().diskSize().flatMap(disk -> {
-            long share = migration.estimateBytesPerTargetNode();
+            long share = migration.volume().estimateBytesPerTargetNode();
             String subject = "datacenter " + migration.targetName();
             String message = "Its diskSize is " + disk.toDiskString() + ", and each node gets ";
             String remedy =
@@ -112,7 +112,7 @@ final class TargetNodeChecks {
     }
 
     private static Stream<Finding> checkDiskSpace(DatacenterMigration migration, Topology topology) {
-        long bytesPerNode = migration.estimateBytesPerTargetNode();
+        long bytesPerNode = migration.volume().estimateBytesPerTargetNode();
         ByteSize requiredSpace = new ByteSize((long) (bytesPerNode * COMPACTION_HEADROOM_FACTOR));
         return migration.membersIn(migration.targetName()).stream()
                 .flatMap(member -> checkNodeDiskSpace(member, bytesPerNode, requiredSpace).stream());

@@ -203,9 +203,9 @@ public record WorkRates(
 
     /** Counts large nodes as if all were as full as the fullest, because a step ends with that one. */
     private static long bytesOfSource(DatacenterMigration migration) {
-        long fullest = migration.measureFullestNode();
+        long fullest = migration.volume().measureFullestNode();
         if (fullest <= LARGE_NODE_BYTES) {
-            return migration.estimateDataSize().bytes();
+            return migration.volume().estimateDataSize().bytes();
         }
         long unit = Long.highestOneBit(fullest) / SIZES_PER_DOUBLING;
         return divideRoundingUp(fullest, unit) * unit * migration.sourceNodes().size();

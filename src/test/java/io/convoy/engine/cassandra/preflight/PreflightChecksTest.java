@@ -79,6 +79,7 @@ class PreflightChecksTest {
 
         assertThat(CassandraClusterMigration.of(TestClusters.orders(TestClusters.targetInOneRack(2)), Optional.of(ring))
                         .firstMigration()
+                        .volume()
                         .estimateBytesPerTargetNode())
                 .isEqualTo(ByteSize.parse("100MiB").bytes());
     }
