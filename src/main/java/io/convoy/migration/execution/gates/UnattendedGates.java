@@ -16,7 +16,6 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Step;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -135,16 +134,14 @@ public class UnattendedGates implements OutcomeReviewer {
 
     /** MirrorMaker's own quiet time follows this gate, so the moved consumers get theirs here. Returns empty once it is over. */
     private static Optional<Instant> findQuietEnd(Position position, StepContext context) {
-        if (position.laterSteps(Step.class).noneMatch(Step::isWatch)) {
+        Optional<Duration> quietTime = GateWaits.of(context.cluster())
+                .findAddedQuietTime(position.plan().steps(), position.step());
+        if (quietTime.isEmpty()) {
             return Optional.empty();
         }
         QuietStart start = context.notes().find(QUIET_START).orElse(new QuietStart(context.now()));
         context.notes().put(QUIET_START, start);
-        return context.cluster()
-                .target()
-                .flatMap(target -> target.clients().quiet())
-                .map(start.at()::plus)
-                .filter(context.now()::isBefore);
+        return quietTime.map(start.at()::plus).filter(context.now()::isBefore);
     }
 
     private static void askEarly(int index, ClientArrivalProbe probe, Position position, StepContext context) {
