@@ -214,7 +214,12 @@ def move(build, work, clusters, seconds):
 
 
 # The steps in which the older build leaves each run. For the other clusters it only approves the plans.
-UPGRADE_STOPS = {"orders": "rebuild-datacenter", "clicks": "move-partitions", "logs": "drain-topics"}
+UPGRADE_STOPS = {
+    "orders": "rebuild-datacenter",
+    "ledger": "verify-datacenter",
+    "clicks": "move-partitions",
+    "logs": "drain-topics",
+}
 
 # Orders of earlier releases left these to the machine image, which the source's nodes were made from too.
 KAFKA_IMAGE = {
@@ -248,6 +253,10 @@ def upgrade(older, newer, work, clusters, seconds):
             paused = {*started} - {*left_out}
             wait_until("the pauses", lambda: all(operator.poll()[name]["state"] == "PAUSED" for name in paused))
             runs = operator.poll()
+            for name in sorted(paused):
+                if runs[name]["kind"] != UPGRADE_STOPS[name]:
+                    log(f"{name} has passed its stop before the pause")
+                    left_out.append(name)
         for cluster in {*clusters} - {"orders", "ledger", "accounts", "shop"}:
             (work / f"lab/{cluster}.image.json").write_text(json.dumps({"settings": KAFKA_IMAGE}))
         log(f"Upgrading to {newer.checkout}")
