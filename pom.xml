@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.convoy</groupId>
   <artifactId>convoy</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <name>Convoy</name>
   <description>A migration program manager for fleets of Apache Cassandra and Apache Kafka clusters</description>
   <licenses>

@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   podSelector:
     matchLabels:
@@ -44,7 +44,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   # Not minAvailable: that would keep the node of a single instance from ever being drained.
   maxUnavailable: 1
@@ -61,7 +61,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -72,7 +72,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 data:
   application.properties: |
     # Convoy's settings; secrets are in the environment.
@@ -85,7 +85,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   selector:
     app.kubernetes.io/name: convoy
@@ -104,7 +104,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   replicas: 2
   # The old version keeps working with the new version's database schema.
@@ -156,7 +156,7 @@ spec:
               app.kubernetes.io/instance: convoy
       containers:
         - name: convoy
-          image: "convoy:0.4.0"
+          image: "convoy:0.5.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

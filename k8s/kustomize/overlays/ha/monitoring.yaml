@@ -483,7 +483,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   groups:
     - name: convoy
@@ -554,7 +554,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   selector:
     matchLabels:

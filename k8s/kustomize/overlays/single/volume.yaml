@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   annotations:
     # The audit record and the state of every run outlive the release.
     helm.sh/resource-policy: keep
