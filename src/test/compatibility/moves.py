@@ -218,7 +218,8 @@ UPGRADE_STOPS = {
     "orders": "rebuild-datacenter",
     "ledger": "verify-datacenter",
     "clicks": "move-partitions",
-    "logs": "drain-topics",
+    "trips": "await-quiet",
+    "logs": "await-quiet",
 }
 
 # Orders of earlier releases left these to the machine image, which the source's nodes were made from too.

@@ -38,7 +38,7 @@ def parse_arguments():
         command.add_argument("--clusters", nargs="+", choices=moves.FIXTURE_STOPS)
         command.add_argument("--seconds", type=int, default=1200, help="the time limit; default: %(default)s")
     move.set_defaults(clusters=list(moves.FIXTURE_STOPS))
-    upgrade.set_defaults(clusters=["orders", "ledger", "payments", "clicks", "trips"])
+    upgrade.set_defaults(clusters=["orders", "ledger", "payments", "clicks", "trips", "logs"])
     return parser.parse_args()
 
 
