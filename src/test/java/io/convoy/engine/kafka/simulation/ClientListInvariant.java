@@ -89,7 +89,7 @@ final class ClientListInvariant {
         return client.isProducer && !client.isBusy() && client.restarts > 0 && client.sent.isEmpty();
     }
 
-    private String nameOf(RandomClient client) {
+    String nameOf(RandomClient client) {
         if (client.usesLibrdkafka) {
             return "topic=" + client.topic;
         }

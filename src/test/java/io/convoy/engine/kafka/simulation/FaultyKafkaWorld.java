@@ -268,17 +268,20 @@ class FaultyKafkaWorld implements World {
         }
     }
 
-    /** A waived cutover leaves its question about producers without an id to the point of no return. Their late owners then act as at the cutover's. */
+    /** A waived cutover leaves its question about unproven clients to the point of no return. Their late owners then act as at the cutover's. */
     private void followEarlyQuestion(SimulatedConvoy convoy) {
         List<RandomClient> late = clients.all.stream()
-                .filter(client -> client.usesLibrdkafka && !client.hasNewBootstrapServers)
+                .filter(client -> !client.hasNewBootstrapServers)
+                .filter(client ->
+                        client.usesLibrdkafka || !invariants.listFaults().isEmpty())
                 .toList();
         if (!late.isEmpty()) {
             convoy.get(RunService.class).findEarlyQuestion(convoy.run()).ifPresent(question -> operator.orElseThrow()
                     .restartClients(
                             late.stream()
                                     .filter(client -> Exemption.UNSEEN_CLIENT.applyIf(
-                                            question.doubts().toString().contains("topic=" + client.topic)))
+                                            Stream.of(client.name, clientList.nameOf(client))
+                                                    .anyMatch(question.doubts().toString()::contains)))
                                     .toList(),
                             true));
         }
