@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
 /** The operator of a fault campaign, who answers questions, moves clients and retries, but never waives or overrides. */
 final class CampaignOperator {
 
-    static final Duration STEP_TIMEOUT = Duration.ofMinutes(12);
+    /** After two failures of nodes in a row, a pass waits 15 minutes for further ones. */
+    static final Duration STEP_TIMEOUT = Duration.ofMinutes(25);
 
     private static final int MAX_RETRIES = 30;
     private static final Pattern NODES_OF_VERSION = Pattern.compile(" on ([\\d., ]*\\d)");
