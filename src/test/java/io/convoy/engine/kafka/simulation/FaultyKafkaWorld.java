@@ -269,26 +269,22 @@ class FaultyKafkaWorld implements World {
     }
 
     /** A waived cutover leaves its question about unproven clients to the point of no return. Their late owners then act as at the cutover's. */
-    private void followEarlyQuestion(SimulatedConvoy convoy) {
-        List<RandomClient> late = clients.all.stream()
-                .filter(client -> !client.hasNewBootstrapServers)
-                .filter(client ->
-                        client.usesLibrdkafka || !invariants.listFaults().isEmpty())
-                .toList();
-        if (!late.isEmpty()) {
-            convoy.get(RunService.class).findEarlyQuestion(convoy.run()).ifPresent(question -> operator.orElseThrow()
-                    .restartClients(
-                            late.stream()
-                                    .filter(client -> Exemption.UNSEEN_CLIENT.applyIf(
-                                            Stream.of(client.name, clientList.nameOf(client))
-                                                    .anyMatch(question.doubts().toString()::contains)))
-                                    .toList(),
-                            true));
-        }
+    @Override
+    public void followEarlyQuestion(String doubts) {
+        operator.orElseThrow()
+                .restartClients(
+                        clients.all.stream()
+                                .filter(client -> !client.hasNewBootstrapServers)
+                                .filter(client -> client.usesLibrdkafka
+                                        || !invariants.listFaults().isEmpty())
+                                .filter(client -> Exemption.UNSEEN_CLIENT.applyIf(
+                                        doubts.contains(client.name) || doubts.contains(clientList.nameOf(client))))
+                                .toList(),
+                        true);
     }
 
     private void followCutover(String message) {
-        followEarlyQuestion(operator.orElseThrow().convoy());
+
         if (!haveOwnersBeenAsked) {
             haveOwnersBeenAsked = true;
             clients.all.stream()
