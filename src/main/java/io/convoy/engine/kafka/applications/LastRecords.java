@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LogSpan;
@@ -94,7 +95,24 @@ final class LastRecords {
         if (!growing.isEmpty()) {
             return growing;
         }
-        return findUnarrived(selectLogs(topics));
+        return Stream.concat(findUnarrived(selectLogs(topics)).stream(), findUndiscovered(topics).stream())
+                .toList();
+    }
+
+    /** In a drain-out, a group that finds a topic late could read its records in the destination before those in the source. */
+    private List<StepObjection> findUndiscovered(Set<String> topics) {
+        if (isMirrored || context.direction() == Direction.BACK) {
+            return List.of();
+        }
+        Map<String, Long> ends = sumEnds(topics);
+        ends.values().removeIf(end -> end == 0);
+        return NewTopics.among(ends.keySet(), context).firstSeen().entrySet().stream()
+                .map(topic -> toObjection(
+                        topic.getKey(),
+                        "is new, and groups that subscribe by pattern may need until "
+                                + DurationText.formatInstant(topic.getValue().plus(NewTopics.DISCOVERY_TIME))
+                                + " to find it"))
+                .toList();
     }
 
     List<StepObjection> findUnarrived(Map<PartitionId, LogSpan> logs) {
@@ -106,7 +124,11 @@ final class LastRecords {
         Map<PartitionId, LogSpan> noted = noteEnds().limit(selectLogs(topics));
         return isMirrored
                 ? findUncopied(noted)
-                : findUnread(noted, group -> true, group -> group.hasMembers() ? MAX_GROUP_LAG : 0);
+                : Stream.concat(
+                                findUnread(noted, group -> true, group -> group.hasMembers() ? MAX_GROUP_LAG : 0)
+                                        .stream(),
+                                findUndiscovered(topics).stream())
+                        .toList();
     }
 
     /** Returns whether the end offsets have only just been noted, so that a backlog is no sign of a fault. */
