@@ -129,7 +129,8 @@ final class RunOperator {
 
     @SuppressWarnings("SystemOut")
     private JsonNode follow(Predicate<JsonNode> isReached, boolean answersGates) {
-        return await().atMost(Duration.ofMinutes(10))
+        // This covers a whole move on a busy machine, and a pass that waits 15 minutes for further restarts.
+        return await().atMost(Duration.ofMinutes(30))
                 .pollInterval(Duration.ofMillis(400))
                 .until(() -> convoy.client().get("/runs/" + runId), run -> {
                     JsonNode step = TestConvoy.findCurrentStep(run).orElse(MissingNode.getInstance());
