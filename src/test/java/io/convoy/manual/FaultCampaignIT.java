@@ -125,8 +125,7 @@ class FaultCampaignIT {
             Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
             return run.isFinal()
                     || elapsed.compareTo(fault.kind().duration) >= 0
-                    || (elapsed.compareTo(SHORTEST_OUTAGE) >= 0
-                            && !readDiagnosis().isEmpty());
+                    || (elapsed.compareTo(SHORTEST_OUTAGE) >= 0 && isCauseNamed());
         });
         String diagnosis = readDiagnosis();
         System.out.println(
@@ -144,6 +143,11 @@ class FaultCampaignIT {
                     .as("the diagnosis of a cut during the copy")
                     .isIn("SITES_CUT_OFF", "PORT_CLOSED", "MIRROR_STALLED");
         }
+    }
+
+    /** A missing leader is only a symptom, which can be confirmed before its cause. */
+    private boolean isCauseNamed() throws IOException {
+        return !List.of("", NetworkFault.Kind.NO_LEADER.name()).contains(readDiagnosis());
     }
 
     private String readDiagnosis() throws IOException {
