@@ -70,7 +70,7 @@ public record NetworkStatus(List<Sighting> sightings) {
                 && current.stream()
                         .noneMatch(sighting -> sighting.confirmed
                                 || sighting.fault.progress().isEmpty()
-                                || sighting.since.equals(completeSince));
+                                || !sighting.since.isAfter(completeSince));
         notes.put(
                 CHECK,
                 new Check(
