@@ -48,6 +48,7 @@ public final class TriageRig {
     public TriageRig(RunNotes notes, ClientConditions engine) {
         this.notes = notes;
         this.engine = engine;
+        NetworkStatus.recordCheck(notes, List.of(), true, NOW.minusSeconds(3_600));
         NetworkStatus.recordCheck(notes, List.of(), true, NOW);
     }
 
