@@ -5,7 +5,6 @@ import io.convoy.common.base.DurationText;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
-import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Attempt.Result;
 import io.convoy.migration.execution.run.FailureCounters;
@@ -121,27 +120,8 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
                 && progressFraction(attempt).orElse(0) == 0) {
             // Measured work may exceed the limit, as a guard's comparison does. What follows it gets the whole limit.
             attempt = attempt.withFailureCounters(attempt.setbacks().restartClock(now));
-        } else if (hasLimitPassedUnseen(claimedStep, now)) {
-            attempt = attempt.withFailureCounters(attempt.setbacks().restartClock(now));
         }
         return settleWaiting(claimedStep, attempt, waiting, now);
-    }
-
-    /** Returns whether the last poll suspended the time limit, and all of it has passed since, as in an outage of Convoy. */
-    private static boolean hasLimitPassedUnseen(ClaimedStep claimedStep, Instant now) {
-        return claimedStep
-                .run()
-                .conditions()
-                .findReport(RunConditions.Source.STEP)
-                .map(RunConditions.Report::observedAt)
-                .filter(lastPoll ->
-                        now.isAfter(lastPoll.plus(claimedStep.plannedStep().limit())))
-                .flatMap(lastPoll -> claimedStep
-                        .attempt()
-                        .setbacks()
-                        .begun()
-                        .filter(start -> !start.isBefore(lastPoll.truncatedTo(ChronoUnit.MILLIS))))
-                .isPresent();
     }
 
     private static Settlement settleWaiting(

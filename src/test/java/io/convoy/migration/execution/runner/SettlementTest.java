@@ -9,7 +9,6 @@ import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.condition.CassandraCode;
-import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -108,28 +107,6 @@ class SettlementTest {
 
         assertThat(settlement.state()).isInstanceOf(RunState.Waiting.class);
         assertThat(settlement.attempt().findRequest(settlement.state())).isEmpty();
-    }
-
-    @Test
-    void anOutageDuringAWaitWithoutLimitLeavesTheStepItsTime() {
-        Outcome work = Outcome.waiting("3 of 9", Duration.ZERO);
-        Attempt suspended = settle(
-                        0, new Outcome.Waiting(Progress.unmeasured("a permit is open"), Duration.ZERO, true), NOON)
-                .attempt();
-
-        Settlement resumed = settleAfterPollAt(NOON, suspended, work, NOON.plusSeconds(900));
-        Settlement overdue = settleAfterPollAt(NOON.plusSeconds(901), resumed.attempt(), work, NOON.plusSeconds(999));
-
-        assertThat(resumed.state()).isInstanceOf(RunState.Waiting.class);
-        assertThat(overdue.state().reason()).contains("has taken 1 min 39 s");
-    }
-
-    private static Settlement settleAfterPollAt(Instant lastPoll, Attempt attempt, Outcome outcome, Instant now) {
-        return Settlement.of(
-                work(attempt, Optional.empty()).withConditions(RunConditions.Source.STEP, List.of(), lastPoll),
-                outcome,
-                TWICE,
-                now);
     }
 
     @Test
