@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.applications;
 
+import static io.convoy.engine.kafka.applications.LastRecords.join;
+
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
@@ -15,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Reads from both clusters what stands against the next stage of one application's move. */
 record ApplicationChecks(CutoverPoll poll, ApplicationUse application, ApplicationMove move) {
@@ -211,9 +212,5 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
                     + MigrationBlocker.abbreviateList(quiet));
         }
         return evidence;
-    }
-
-    private static List<StepObjection> join(List<StepObjection> first, List<StepObjection> second) {
-        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 }

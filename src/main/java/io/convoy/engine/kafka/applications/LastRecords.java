@@ -51,6 +51,7 @@ final class LastRecords {
     private final StepContext context;
     private @Nullable EndOffsets endOffsets;
     private @Nullable NotedEnds notedEnds;
+    private @Nullable NewTopics newTopics;
 
     LastRecords(ClusterPair clusters, String from, String to, boolean isMirrored, StepContext context) {
         this.clusters = clusters;
@@ -95,8 +96,7 @@ final class LastRecords {
         if (!growing.isEmpty()) {
             return growing;
         }
-        return Stream.concat(findUnarrived(selectLogs(topics)).stream(), findUndiscovered(topics).stream())
-                .toList();
+        return join(findUnarrived(selectLogs(topics)), findUndiscovered(topics));
     }
 
     /** In a drain-out, a group that finds a topic late could read its records in the destination before those in the source. */
@@ -105,8 +105,12 @@ final class LastRecords {
             return List.of();
         }
         Map<String, Long> ends = sumEnds(topics);
-        ends.values().removeIf(end -> end == 0);
-        return NewTopics.among(ends.keySet(), context).firstSeen().entrySet().stream()
+        if (newTopics == null) {
+            newTopics = NewTopics.among(
+                    clusters.readConsumption(from).endOffsetSums().keySet(), SourcePaces.load(context), context);
+        }
+        return newTopics.firstSeen().entrySet().stream()
+                .filter(topic -> ends.getOrDefault(topic.getKey(), 0L) > 0)
                 .map(topic -> toObjection(
                         topic.getKey(),
                         "is new, and groups that subscribe by pattern may need until "
@@ -124,11 +128,9 @@ final class LastRecords {
         Map<PartitionId, LogSpan> noted = noteEnds().limit(selectLogs(topics));
         return isMirrored
                 ? findUncopied(noted)
-                : Stream.concat(
-                                findUnread(noted, group -> true, group -> group.hasMembers() ? MAX_GROUP_LAG : 0)
-                                        .stream(),
-                                findUndiscovered(topics).stream())
-                        .toList();
+                : join(
+                        findUnread(noted, group -> true, group -> group.hasMembers() ? MAX_GROUP_LAG : 0),
+                        findUndiscovered(topics));
     }
 
     /** Returns whether the end offsets have only just been noted, so that a backlog is no sign of a fault. */
@@ -230,6 +232,10 @@ final class LastRecords {
         return objections.stream()
                 .filter(objection -> !StepObjections.isWaived(context, objection.name()))
                 .toList();
+    }
+
+    static List<StepObjection> join(List<StepObjection> first, List<StepObjection> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
     static String describe(List<StepObjection> objections) {

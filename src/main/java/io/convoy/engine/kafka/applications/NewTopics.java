@@ -20,9 +20,9 @@ record NewTopics(Map<String, Instant> firstSeen) {
     private static final NoteKey<NewTopics> KEY = new NoteKey<>("kafka/new-topics", NewTopics.class);
 
     /** Returns the new ones among these topics, including those that no reading of the source has shown yet. */
-    static NewTopics among(Set<String> topics, StepContext context) {
+    static NewTopics among(Set<String> topics, SourcePaces lastReading, StepContext context) {
         Map<String, Instant> firstSeen = new TreeMap<>();
-        Set<String> known = SourcePaces.load(context).topics().keySet();
+        Set<String> known = lastReading.topics().keySet();
         if (!known.isEmpty()) {
             topics.stream()
                     .filter(topic -> !known.contains(topic))
@@ -34,9 +34,8 @@ record NewTopics(Map<String, Instant> firstSeen) {
         return new NewTopics(firstSeen);
     }
 
-    /** Call this before {@link SourcePaces} gets the same reading. */
-    static void observe(Set<String> topics, StepContext context) {
-        NewTopics found = among(topics, context);
+    static void observe(Set<String> topics, SourcePaces lastReading, StepContext context) {
+        NewTopics found = among(topics, lastReading, context);
         if (!found.firstSeen.isEmpty()) {
             context.notes().put(KEY, found);
         }

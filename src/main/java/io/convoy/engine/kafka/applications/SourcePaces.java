@@ -23,7 +23,6 @@ record SourcePaces(Instant at, Map<String, Pace> topics, Map<String, Pace> group
     /** Adds a reading. The paces of released applications stay as they are, for a second attempt. */
     static void observe(ConsumptionSnapshot source, StepContext context) {
         Map<String, Long> ends = source.endOffsetSums();
-        NewTopics.observe(ends.keySet(), context);
         Map<String, Long> commits = new TreeMap<>();
         source.groups().forEach(group -> commits.put(group.name(), group.sumCommittedOffsets()));
         Set<String> releasedTopics = new HashSet<>();
@@ -33,6 +32,7 @@ record SourcePaces(Instant at, Map<String, Pace> topics, Map<String, Pace> group
             released.groups().forEach(group -> releasedGroups.add(group.name()));
         }
         SourcePaces known = load(context);
+        NewTopics.observe(ends.keySet(), known, context);
         Duration elapsed = Duration.between(known.at, context.now());
         context.notes()
                 .put(

@@ -17,7 +17,7 @@ public final class MirrorBacklog {
      * Returns the number of uncopied offsets in each partition that is behind.
      *
      * <p>An offset beyond a log's end counts as copied, because callers pass ends that they have noted earlier. It can also
-     * be the offset of a deleted topic. {@link MirrorHistory} detects that by the topic's id, and every proof consults it.
+     * be the offset of a deleted topic. {@link MirrorHistory} detects that by the topic's id, for the gates and the deletion guard.
      *
      * @param copiedOffsets returns the offset up to which MirrorMaker has copied a partition
      */

@@ -284,7 +284,6 @@ class FaultyKafkaWorld implements World {
     }
 
     private void followCutover(String message) {
-
         if (!haveOwnersBeenAsked) {
             haveOwnersBeenAsked = true;
             clients.all.stream()
