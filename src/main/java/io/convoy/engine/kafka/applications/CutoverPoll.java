@@ -108,7 +108,7 @@ final class CutoverPoll {
 
     LastRecords lastRecords(String from, String to) {
         return lastRecordsBySide.computeIfAbsent(
-                from, side -> new LastRecords(clusters, from, to, isMirrored(), context));
+                from, side -> new LastRecords(clusters, from, to, isMirrored(), from.equals(step.source()), context));
     }
 
     ApplicationGraph graph() {

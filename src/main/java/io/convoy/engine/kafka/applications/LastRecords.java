@@ -48,16 +48,29 @@ final class LastRecords {
     private final String from;
     private final String to;
     private final boolean isMirrored;
+    private final boolean leavesSource;
     private final StepContext context;
     private @Nullable EndOffsets endOffsets;
     private @Nullable NotedEnds notedEnds;
     private @Nullable NewTopics newTopics;
 
+    /** For clients that move in the direction of the run. */
     LastRecords(ClusterPair clusters, String from, String to, boolean isMirrored, StepContext context) {
+        this(clusters, from, to, isMirrored, context.direction() == Direction.FORWARD, context);
+    }
+
+    LastRecords(
+            ClusterPair clusters,
+            String from,
+            String to,
+            boolean isMirrored,
+            boolean leavesSource,
+            StepContext context) {
         this.clusters = clusters;
         this.from = from;
         this.to = to;
         this.isMirrored = isMirrored;
+        this.leavesSource = leavesSource;
         this.context = context;
     }
 
@@ -101,7 +114,7 @@ final class LastRecords {
 
     /** In a drain-out, a group that finds a topic late could read its records in the destination before those in the source. */
     private List<StepObjection> findUndiscovered(Set<String> topics) {
-        if (isMirrored || context.direction() == Direction.BACK) {
+        if (isMirrored || !leavesSource) {
             return List.of();
         }
         Map<String, Long> ends = sumEnds(topics);
