@@ -20,22 +20,31 @@ import java.util.OptionalDouble;
  * @param furthest the highest completed fraction at which an attempt has failed
  * @param memory the digest of the handler's stored state when the last attempt failed
  * @param begun when the first failed attempt started
+ * @param suspended whether the last successful poll found a wait without a time limit
  */
 public record FailureCounters(
-        int looks, int attempts, OptionalDouble furthest, String memory, Optional<Instant> begun) {
+        int looks, int attempts, OptionalDouble furthest, String memory, Optional<Instant> begun, boolean suspended) {
 
-    public static final FailureCounters NONE = new FailureCounters(0, 0, OptionalDouble.empty(), "", Optional.empty());
+    public static final FailureCounters NONE =
+            new FailureCounters(0, 0, OptionalDouble.empty(), "", Optional.empty(), false);
 
     public FailureCounters withFailedPoll() {
-        return new FailureCounters(looks + 1, attempts, furthest, memory, begun);
+        return new FailureCounters(looks + 1, attempts, furthest, memory, begun, suspended);
     }
 
-    /**
-     * Returns a copy in which the step's time limit is counted from now. Call this while the step waits for an
-     * operator, so that the waiting time does not count against the limit.
-     */
+    /** Returns a copy for a step that waits for others. Nobody knows when that wait ends before the next poll. */
+    public FailureCounters suspendClock(Instant now) {
+        return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now), true);
+    }
+
+    /** Returns a copy in which a suspended time limit is counted from now. */
+    public FailureCounters resumeClock(Instant now) {
+        return suspended ? restartClock(now) : this;
+    }
+
+    /** Returns a copy in which the step's time limit is counted from now. */
     public FailureCounters restartClock(Instant now) {
-        return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now));
+        return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now), false);
     }
 
     /**
@@ -43,11 +52,11 @@ public record FailureCounters(
      * because its stored state may change in every poll, and would then earn it endless attempts.
      */
     public FailureCounters resetForRetry() {
-        return furthest.isEmpty() ? NONE : new FailureCounters(0, 0, OptionalDouble.of(0), "", Optional.empty());
+        return furthest.isEmpty() ? NONE : new FailureCounters(0, 0, OptionalDouble.of(0), "", Optional.empty(), false);
     }
 
     FailureCounters withSuccessfulPoll() {
-        return new FailureCounters(0, attempts, furthest, memory, begun);
+        return new FailureCounters(0, attempts, furthest, memory, begun, suspended);
     }
 
     public FailureCounters withFailedAttempt(OptionalDouble fraction, String memoryDigest, Instant attemptStart) {
@@ -56,7 +65,8 @@ public record FailureCounters(
                 hasProgressed(fraction, memoryDigest) ? 1 : attempts + 1,
                 exceedsFurthest(fraction) ? fraction : furthest,
                 memoryDigest,
-                Optional.of(begun.orElse(attemptStart)));
+                Optional.of(begun.orElse(attemptStart)),
+                false);
     }
 
     /**

@@ -85,16 +85,13 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
         return settleFailure(claimedStep, (Outcome.Failed) outcome, policy, now);
     }
 
-    /**
-     * Keeps polling a step that waits for others. The clock of the step's time limit restarts, so that the wait
-     * does not count against it.
-     */
+    /** Keeps polling a step that waits for others. The wait does not count against its time limit. */
     private static Settlement waitWithoutLimit(
             ClaimedStep claimedStep, Progress progress, Duration checkAgainAfter, Instant now) {
         Attempt attempt = claimedStep.attempt().withProgress(progress, now);
         return new Settlement(
                 activeState(claimedStep).waits(now.plus(checkAgainAfter), progress.detail()),
-                attempt.withFailureCounters(attempt.setbacks().restartClock(now)),
+                attempt.withFailureCounters(attempt.setbacks().suspendClock(now)),
                 Optional.empty());
     }
 
@@ -112,6 +109,7 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
      */
     private static Settlement settleWaiting(ClaimedStep claimedStep, Outcome.Waiting waiting, Instant now) {
         Attempt attempt = claimedStep.attempt().withProgress(waiting.progress(), now);
+        attempt = attempt.withFailureCounters(attempt.setbacks().resumeClock(now));
         if (attempt.findGateClosure().isPresent()
                 || claimedStep.attempt().findGateClosure().isPresent()) {
             // The time limit is meant for the step's own work, which has to wait while its gate is closed.
@@ -177,6 +175,7 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
             ClaimedStep claimedStep, Outcome.Failed failed, RetryPolicy policy, Instant now) {
         Attempt attempt = claimedStep.attempt();
         FailureCounters failureCounters = attempt.setbacks()
+                .resumeClock(now)
                 .withFailedAttempt(progressFraction(attempt), memoryDigest(claimedStep), attempt.startedAt());
         boolean mayRetry = failed.retryable() && hasTimeLeft(claimedStep, failureCounters, now);
         Optional<Duration> backoff = mayRetry ? policy.delayAfter(failureCounters.attempts()) : Optional.empty();

@@ -110,6 +110,21 @@ class SettlementTest {
     }
 
     @Test
+    void anOutageDuringAWaitWithoutLimitLeavesTheStepItsTime() {
+        Outcome work = Outcome.waiting("3 of 9", Duration.ZERO);
+        Attempt suspended = settle(
+                        0, new Outcome.Waiting(Progress.unmeasured("a permit is open"), Duration.ZERO, true), NOON)
+                .attempt();
+
+        Settlement resumed = Settlement.of(work(suspended, Optional.empty()), work, TWICE, NOON.plusSeconds(900));
+        Settlement overdue =
+                Settlement.of(work(resumed.attempt(), Optional.empty()), work, TWICE, NOON.plusSeconds(999));
+
+        assertThat(resumed.state()).isInstanceOf(RunState.Waiting.class);
+        assertThat(overdue.state().reason()).contains("has taken 1 min 39 s");
+    }
+
+    @Test
     void aFailureNeedsAPersonOnlyOnceTheRunHasStoppedAndIsUnknownUnlessClassified() {
         assertThat(describeConditions(Outcome.retry("disk full"), NOON)).containsExactly("STEP_FAILED WAIT UNKNOWN");
         assertThat(describeConditions(Outcome.giveUp("disk full"), NOON))
