@@ -27,7 +27,8 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 final class OnLabHosts implements InvocationInterceptor {
 
     private static final String INSIDE = "convoy.tests.inside-lab";
-    private static final int REPORTED_CHARACTERS = 12_000;
+    private static final String FAILURES = "\nFailures (";
+    private static final int REPORTED_CHARACTERS = 6_000;
 
     @Override
     public void interceptTestMethod(
@@ -60,12 +61,19 @@ final class OnLabHosts implements InvocationInterceptor {
         try {
             if (lab.waitFor() != 0) {
                 String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
-                throw new AssertionError("The test failed in its lab, which needs root and nftables. The end of "
-                        + output + ":\n" + text.substring(Math.max(0, text.length() - REPORTED_CHARACTERS)));
+                throw new AssertionError("The test failed in its lab, which needs root and nftables. From " + output
+                        + ":\n" + summarize(text));
             }
         } finally {
             lab.destroyForcibly();
         }
+    }
+
+    /** Returns the failure and then the output before it, because CI shows only a message's first lines. */
+    private static String summarize(String output) {
+        int failure = output.contains(FAILURES) ? output.lastIndexOf(FAILURES) : output.length();
+        return output.substring(failure, Math.min(output.length(), failure + REPORTED_CHARACTERS)) + "\n"
+                + output.substring(Math.max(0, failure - REPORTED_CHARACTERS), failure);
     }
 
     @Override
