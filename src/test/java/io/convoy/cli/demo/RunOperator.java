@@ -11,12 +11,16 @@ import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Follows a run in either direction as its operator: it confirms every gate on the way and logs the progress. */
 final class RunOperator {
 
     private static final Set<String> CONFIRMED_KINDS = Set.of("gate", "leave-clients", "point-of-no-return");
+
+    /** After two failures of nodes in a row, a pass waits 15 minutes for further ones. */
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(20);
 
     private final TestConvoy convoy;
     private final String runId;
@@ -129,8 +133,8 @@ final class RunOperator {
 
     @SuppressWarnings("SystemOut")
     private JsonNode follow(Predicate<JsonNode> isReached, boolean answersGates) {
-        // This covers a whole move on a busy machine, and a pass that waits 15 minutes for further restarts.
-        return await().atMost(Duration.ofMinutes(30))
+        AtomicLong stepStart = new AtomicLong(System.nanoTime());
+        return await().atMost(Duration.ofHours(1))
                 .pollInterval(Duration.ofMillis(400))
                 .until(() -> convoy.client().get("/runs/" + runId), run -> {
                     JsonNode step = TestConvoy.findCurrentStep(run).orElse(MissingNode.getInstance());
@@ -141,7 +145,13 @@ final class RunOperator {
                     if (!progress.equals(lastProgress)) {
                         System.out.println(LocalTime.now(ZoneOffset.UTC) + " " + progress);
                     }
+                    if (!lastProgress.startsWith(position)) {
+                        stepStart.set(System.nanoTime());
+                    }
                     lastProgress = progress;
+                    assertThat(Duration.ofNanos(System.nanoTime() - stepStart.get()))
+                            .as(progress)
+                            .isLessThan(STEP_TIMEOUT);
                     assertThat(run.path("state").asText())
                             .as("%s: %s", position, run.path("reason"))
                             .isNotEqualTo("NEEDS_ATTENTION");
