@@ -9,8 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Cassandra 4.1 with TLS and host names, whose new nodes are behind NAT and prefer their private addresses. */
 final class CassandraCampaignCluster implements CampaignCluster {
@@ -137,10 +135,8 @@ final class CassandraCampaignCluster implements CampaignCluster {
     public void assertDataAndAccess(boolean hasMoved) throws IOException {
         stopClients();
         assertThat(usesNewNodes).isEqualTo(hasMoved);
-        Set<String> rows = shell.run(ShopClients.SHOP_SCRIPT + "dump " + describeSide() + " LOCAL_QUORUM")
-                .lines()
-                .collect(Collectors.toSet());
-        assertThat(acknowledged.stream().filter(id -> !rows.contains(id + "=item of " + id)))
+        ShopRows rows = ShopRows.read(shell, "dump " + describeSide() + " LOCAL_QUORUM");
+        assertThat(ShopRows.withIds(acknowledged).findAbsentFrom(rows))
                 .as("lost rows")
                 .isEmpty();
         assertThat(problems.stream().filter(problem -> problem.contains("MISSING")))

@@ -116,20 +116,22 @@ class FirstCassandraMoveIT {
         page.runToEnd();
         newClients.awaitMoreWrites();
         newClients.stop();
-        for (ShopClients clients : List.of(oldClients, newClients)) {
-            softly.assertThat(clients.readProblems()).isEmpty();
-            acknowledged.addAll(clients.acknowledgedIds());
-        }
+        softly.assertThat(oldClients.readProblems())
+                .as("the old clients' problems")
+                .isEmpty();
+        softly.assertThat(newClients.readProblems())
+                .as("the new clients' problems")
+                .isEmpty();
+        acknowledged.addAll(oldClients.acknowledgedIds());
+        ShopRows moved = ShopRows.withIds(acknowledged);
+        acknowledged.addAll(newClients.acknowledgedIds());
         assertOldNodesAreStopped();
-        assertNewNodesHave(acknowledged);
+        assertNewNodesHave(moved, ShopRows.withIds(acknowledged));
         assertLoginsAreAsBefore();
         aftercare.passChecks(OLD_NODES, NEW_DATACENTER, NEW_NODES, acknowledged);
         String newNode = NEW_NODES.get(0) + " " + NEW_DATACENTER;
         OldDataWalkthrough oldData = new OldDataWalkthrough(shell, softly, OLD_NODES.subList(0, 2));
-        oldData.recoverTable(
-                newNode,
-                acknowledged.subList(
-                        0, acknowledged.size() - newClients.acknowledgedIds().size()));
+        oldData.recoverTable(newNode, moved);
         oldData.assertNodeCannotRejoin();
         oldData.deleteData();
         aftercare.settleTheRestAndReport(newNode);
@@ -196,12 +198,23 @@ class FirstCassandraMoveIT {
         }
     }
 
-    private void assertNewNodesHave(List<String> ids) {
-        List<String> rows = ids.stream().map(id -> id + "=item of " + id).toList();
+    /** Every replica must have the moved rows. For later writes, Cassandra promises only a quorum. */
+    private void assertNewNodesHave(ShopRows moved, ShopRows acknowledged) {
+        for (String node : NEW_NODES) {
+            softly.assertThat(moved.findAbsentFrom(ShopRows.read(shell, "dump " + node + " unused LOCAL_ONE")))
+                    .as("moved rows that %s lacks", node)
+                    .isEmpty();
+        }
+        // These reads come last, because they repair the replicas.
         for (String node : NEW_NODES) {
             String target = node + " " + NEW_DATACENTER;
-            softly.assertThat(shell.run(SHOP_SCRIPT + "dump " + target).lines())
-                    .containsExactlyInAnyOrderElementsOf(rows);
+            ShopRows read = ShopRows.read(shell, "dump " + target + " LOCAL_QUORUM");
+            softly.assertThat(acknowledged.findAbsentFrom(read))
+                    .as("rows that a quorum lacks")
+                    .isEmpty();
+            softly.assertThat(read.findAbsentFrom(acknowledged))
+                    .as("rows that were not acknowledged")
+                    .isEmpty();
             softly.assertThat(shell.run(SHOP_SCRIPT + "tokens " + target)).isEqualToIgnoringNewLines("16");
         }
     }

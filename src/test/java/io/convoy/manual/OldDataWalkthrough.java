@@ -16,9 +16,9 @@ record OldDataWalkthrough(OperatorShell shell, SoftAssertions softly, List<Strin
 
     private static final String PAGE = "docs/guides/aftercare.md";
 
-    void recoverTable(String nodeAndDatacenter, List<String> ids) {
-        String readRows = ShopClients.SHOP_SCRIPT + "recovered " + nodeAndDatacenter;
-        softly.assertThat(shell.run(readRows)).isBlank();
+    void recoverTable(String nodeAndDatacenter, ShopRows expected) {
+        String readRows = "recovered " + nodeAndDatacenter;
+        softly.assertThat(ShopRows.read(shell, readRows).rows()).isEmpty();
         String evidence = shell.run("convoy evidence orders");
         shell.run("export PATH=$PATH:$TEST_SCRIPTS/cassandra");
         for (String node : oldNodes) {
@@ -33,8 +33,9 @@ record OldDataWalkthrough(OperatorShell shell, SoftAssertions softly, List<Strin
             shell.run("export CASSANDRA_CONF=" + host(node).resolve("conf"));
             shell.followPage(PAGE, "Recover a table").runToEnd();
         }
-        softly.assertThat(shell.run(readRows).lines())
-                .containsAll(ids.stream().map(id -> id + "=item of " + id).toList());
+        softly.assertThat(expected.findAbsentFrom(ShopRows.read(shell, readRows)))
+                .as("rows that were not recovered")
+                .isEmpty();
     }
 
     /** Starts a node as a reboot would if its service were still enabled. It runs on a copy, because a start writes files. */
