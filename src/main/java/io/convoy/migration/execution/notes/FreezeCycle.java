@@ -33,6 +33,9 @@ public record FreezeCycle(
     /** How long a job that knows the time of a gap has to ask for its permit, at least. */
     private static final Duration SHORTEST_GAP = Duration.ofSeconds(15);
 
+    /** Only waiting jobs keep a gap open for longer. */
+    private static final Duration LONGEST_GAP = Duration.ofMinutes(15);
+
     /** The time for the last streams to end and for the nodes' guardrails to be restored, at least. */
     private static final Duration SHORTEST_WIND_DOWN = Duration.ofSeconds(5);
 
@@ -72,7 +75,7 @@ public record FreezeCycle(
                 Phase.FROZEN,
                 now,
                 max(
-                        requestedAt.plus(longestFreeze).minus(longestFreeze.dividedBy(IDLE_DIVISOR)),
+                        requestedAt.plus(longestFreeze).minus(shareOfGap(longestFreeze)),
                         now.plus(longestFreeze.dividedBy(2))),
                 OptionalDouble.empty());
     }
@@ -143,12 +146,15 @@ public record FreezeCycle(
     public static Duration addGaps(Duration copyTime, Duration longestFreeze) {
         Duration windDown = windDownOf(longestFreeze);
         return copyTime.plus(windDown.plus(gapOf(longestFreeze))
-                .multipliedBy(copyTime.dividedBy(
-                        longestFreeze.minus(windDown).minus(longestFreeze.dividedBy(IDLE_DIVISOR)))));
+                .multipliedBy(copyTime.dividedBy(longestFreeze.minus(windDown).minus(shareOfGap(longestFreeze)))));
     }
 
     private static Duration gapOf(Duration longestFreeze) {
-        return max(SHORTEST_GAP, longestFreeze.dividedBy(IDLE_DIVISOR));
+        return max(SHORTEST_GAP, shareOfGap(longestFreeze));
+    }
+
+    private static Duration shareOfGap(Duration longestFreeze) {
+        return min(LONGEST_GAP, longestFreeze.dividedBy(IDLE_DIVISOR));
     }
 
     private static Duration windDownOf(Duration longestFreeze) {

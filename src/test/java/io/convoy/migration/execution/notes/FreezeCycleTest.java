@@ -43,6 +43,13 @@ class FreezeCycleTest {
     }
 
     @Test
+    void aBoundThatIsRaisedToAvoidGapsLeavesTheAnnouncedOneShort() {
+        FreezeCycle gap = freeze.beginGap(Duration.ofDays(365), OptionalDouble.empty(), freeze.until());
+
+        assertThat(Duration.between(gap.since(), gap.until())).hasMinutes(15);
+    }
+
+    @Test
     void anEarlyGapLastsBeyondTheAnnouncedTimeAndAllowsNoCall() {
         Instant early = START.plus(Duration.ofHours(1));
         FreezeCycle gap = freeze.beginGap(LONGEST, OptionalDouble.empty(), early);
