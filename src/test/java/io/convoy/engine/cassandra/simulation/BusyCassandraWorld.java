@@ -9,9 +9,13 @@ import io.convoy.engine.cassandra.probe.CassandraStatusProbe;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.store.InventoryStore;
+import io.convoy.migration.execution.notes.TunedFreeze;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.StepDriver;
+import io.convoy.migration.execution.store.JsonNotes;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.StoredMembers;
 import io.convoy.migration.nodestatus.StatusProbe;
 import io.convoy.migration.plan.model.CassandraStep;
@@ -33,7 +37,6 @@ import io.convoy.simulation.MoveFigures;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -180,27 +183,17 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
 
     /** Runs the plan without windows until the first datacenter is rebuilt, and returns the rebuild's time. */
     Duration measureRebuild(boolean hasGaps) {
-        List<PlannedStep> steps = new ArrayList<>(plan.steps().stream()
-                .takeWhile(step -> !(step.apply() instanceof CassandraStep.ReleaseSchema))
-                .toList());
-        steps.replaceAll(step -> !hasGaps && step.apply() instanceof CassandraStep.RebuildDatacenter rebuild
-                ? new PlannedStep(
-                        step.id(),
-                        step.phase(),
-                        step.title(),
-                        new CassandraStep.RebuildDatacenter(
-                                rebuild.datacenter(),
-                                rebuild.source(),
-                                rebuild.keyspaces(),
-                                rebuild.concurrency(),
-                                Optional.empty(),
-                                Optional.of(Duration.ofDays(365))),
-                        step.undo(),
-                        step.why(),
-                        step.expected(),
-                        step.limit())
-                : step);
-        plan = RunRig.plan(cluster.name(), steps);
+        plan = RunRig.plan(
+                cluster.name(),
+                plan.steps().stream()
+                        .takeWhile(step -> !(step.apply() instanceof CassandraStep.ReleaseSchema))
+                        .toList());
+        if (!hasGaps) {
+            NoteStore store = beans.get(NoteStore.class);
+            JsonNotes notes = store.open(StepDriver.RUN);
+            new TunedFreeze(Duration.ofDays(365)).saveTo(notes);
+            store.save(StepDriver.RUN, notes);
+        }
         return move(LongMove.ALWAYS).workingTime(CassandraStep.RebuildDatacenter.class);
     }
 
