@@ -19,7 +19,6 @@ final class DatacenterManifest {
             "serverVersion",
             "serverImage",
             "storageConfig",
-            "racks",
             "resources",
             "networking",
             "managementApiAuth",
@@ -126,6 +125,7 @@ final class DatacenterManifest {
         ArrayNode options = spec.withArray("/config/cassandra-env-sh/additional-jvm-opts")
                 .add("-Dcassandra.allow_alter_rf_during_range_movement=true");
         for (JsonNode section : List.of(cluster.spec().path("cassandra"), template)) {
+            section.path("racks").forEach(rack -> mergeRack(spec.withArray("/racks"), rack));
             if (section.at("/config/cassandraYaml") instanceof ObjectNode keys) {
                 yaml.setAll(keys);
             }
@@ -140,5 +140,15 @@ final class DatacenterManifest {
                 .put("secretName", name)
                 .put("superuser", true));
         return spec;
+    }
+
+    /** Merges racks by name, as the real operator does. Unlike there, a rack's labels replace the earlier ones. */
+    private static void mergeRack(ArrayNode racks, JsonNode rack) {
+        racks.valueStream()
+                .filter(earlier -> earlier.path("name").equals(rack.path("name")))
+                .map(ObjectNode.class::cast)
+                .findFirst()
+                .orElseGet(racks::addObject)
+                .setAll((ObjectNode) rack);
     }
 }
