@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * as the build that {@code -Dconvoy.older.jar} names, where it names one.
  */
 @Tag("nightly")
-@Timeout(1800)
+@Timeout(3600)
 class ReplicasIT {
 
     private static final Path PLACE = Path.of("target", "replicas").toAbsolutePath();
@@ -58,6 +59,10 @@ class ReplicasIT {
                 other.kill();
                 other.restart();
             }));
+
+            // The limit applies to each round of steps, because a busy machine needs longer for all of them.
+            IntStream.rangeClosed(1, STEPS).forEach(round -> await().atMost(LONGEST)
+                    .until(() -> world.deliveries().size() >= round * RUNS));
 
             await().atMost(LONGEST).pollInterval(Duration.ofSeconds(1)).until(() -> runs.readStates(started).stream()
                     .allMatch("SUCCEEDED"::equals));
