@@ -142,7 +142,7 @@ final class DatacenterManifest {
         return spec;
     }
 
-    /** Merges racks by name, as the real operator does. Unlike there, a rack's labels replace the earlier ones. */
+    /** Merges racks by name. The real operator also merges their labels, whereas the lab replaces them. */
     private static void mergeRack(ArrayNode racks, JsonNode rack) {
         racks.valueStream()
                 .filter(earlier -> earlier.path("name").equals(rack.path("name")))

@@ -54,7 +54,7 @@ final class LastRecords {
     private @Nullable NotedEnds notedEnds;
     private @Nullable NewTopics newTopics;
 
-    /** For clients that move in the direction of the run. */
+    /** Creates the checks for clients that move in the direction of the run. */
     LastRecords(ClusterPair clusters, String from, String to, boolean isMirrored, StepContext context) {
         this(clusters, from, to, isMirrored, context.direction() == Direction.FORWARD, context);
     }

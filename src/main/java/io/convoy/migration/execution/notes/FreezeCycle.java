@@ -33,13 +33,13 @@ public record FreezeCycle(
     /** How long a job that knows the time of a gap has to ask for its permit, at least. */
     private static final Duration SHORTEST_GAP = Duration.ofSeconds(15);
 
-    /** Only waiting jobs keep a gap open for longer. */
+    /** The longest gap that Convoy plans. Waiting jobs can extend it. */
     private static final Duration LONGEST_GAP = Duration.ofMinutes(15);
 
     /** The time for the last streams to end and for the nodes' guardrails to be restored, at least. */
     private static final Duration SHORTEST_WIND_DOWN = Duration.ofSeconds(5);
 
-    /** The wind-down and the gap each take the longest freeze divided by this number. */
+    /** The wind-down and the gap each take the longest freeze divided by this number, within the bounds above. */
     private static final int IDLE_DIVISOR = 40;
 
     /** Whether data may be streamed. */
@@ -75,7 +75,7 @@ public record FreezeCycle(
                 Phase.FROZEN,
                 now,
                 max(
-                        requestedAt.plus(longestFreeze).minus(shareOfGap(longestFreeze)),
+                        requestedAt.plus(longestFreeze).minus(timeReservedForGap(longestFreeze)),
                         now.plus(longestFreeze.dividedBy(2))),
                 OptionalDouble.empty());
     }
@@ -146,14 +146,15 @@ public record FreezeCycle(
     public static Duration addGaps(Duration copyTime, Duration longestFreeze) {
         Duration windDown = windDownOf(longestFreeze);
         return copyTime.plus(windDown.plus(gapOf(longestFreeze))
-                .multipliedBy(copyTime.dividedBy(longestFreeze.minus(windDown).minus(shareOfGap(longestFreeze)))));
+                .multipliedBy(
+                        copyTime.dividedBy(longestFreeze.minus(windDown).minus(timeReservedForGap(longestFreeze)))));
     }
 
     private static Duration gapOf(Duration longestFreeze) {
-        return max(SHORTEST_GAP, shareOfGap(longestFreeze));
+        return max(SHORTEST_GAP, timeReservedForGap(longestFreeze));
     }
 
-    private static Duration shareOfGap(Duration longestFreeze) {
+    private static Duration timeReservedForGap(Duration longestFreeze) {
         return min(LONGEST_GAP, longestFreeze.dividedBy(IDLE_DIVISOR));
     }
 

@@ -32,7 +32,7 @@ public record FailureCounters(
         return new FailureCounters(looks + 1, attempts, furthest, memory, begun, suspended);
     }
 
-    /** Returns a copy for a step that waits for others. Nobody knows when that wait ends before the next poll. */
+    /** Returns a copy whose time limit is suspended. The runner calls {@link #resumeClock} when the step's wait has ended. */
     public FailureCounters suspendClock(Instant now) {
         return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now), true);
     }
