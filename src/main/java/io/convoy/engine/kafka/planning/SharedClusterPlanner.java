@@ -13,7 +13,6 @@ import io.convoy.migration.plan.model.Fact;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
 
@@ -52,13 +51,14 @@ final class SharedClusterPlanner implements SnapshotPlanner {
     public ChangePlan draftPlan(String fleet, KafkaPlanningSnapshot snapshot) {
         SharedClusterMigration migration =
                 toMigration(snapshot, observed -> observed.withDetails(connections, clock.instant()));
-        return findFollowUp(migration)
-                .map(followUp -> followUp.buildPlan(fleet))
-                .orElseGet(() -> SharedClusterPlanBuilder.build(fleet, migration)
-                        .withFindings(abandonedMoves
-                                .find(migration.nodes().cluster().name())
-                                .map(SharedClusterFollowUp::explainUnreadableCluster)
-                                .orElse(List.of())));
+        var abandoned = abandonedMoves.find(migration.nodes().cluster().name());
+        if (abandoned.isEmpty()) {
+            return SharedClusterPlanBuilder.build(fleet, migration);
+        }
+        return migration.observed().isPresent()
+                ? new SharedClusterFollowUp(migration, abandoned.get(), decisions).buildPlan(fleet)
+                : SharedClusterPlanBuilder.build(fleet, migration)
+                        .withFindings(SharedClusterFollowUp.explainUnreadableCluster(abandoned.get()));
     }
 
     /**
@@ -68,16 +68,11 @@ final class SharedClusterPlanner implements SnapshotPlanner {
     @Override
     public List<Fact> extractFacts(KafkaPlanningSnapshot snapshot) {
         SharedClusterMigration migration = toMigration(snapshot, UnaryOperator.identity());
-        return findFollowUp(migration)
-                .map(SharedClusterFollowUp::collectFacts)
-                .orElseGet(() -> KafkaFacts.of(migration));
-    }
-
-    private Optional<SharedClusterFollowUp> findFollowUp(SharedClusterMigration migration) {
         return migration
                 .observed()
                 .flatMap(view -> abandonedMoves.find(migration.nodes().cluster().name()))
-                .map(move -> new SharedClusterFollowUp(migration, move, decisions));
+                .map(move -> new SharedClusterFollowUp(migration, move, decisions).collectFacts())
+                .orElseGet(() -> KafkaFacts.of(migration));
     }
 
     /**
