@@ -1,6 +1,9 @@
 package io.convoy.manual;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,10 +13,14 @@ record ShopRows(Set<String> rows) {
 
     private static final int LISTED_DIFFERENCES = 5;
 
-    /** The rows go through a file, because the driver's threads can print errors between them. */
+    /** The rows go through a file, so that the client's error output cannot mix with them. */
     static ShopRows read(OperatorShell shell, String arguments) {
         shell.run(ShopClients.SHOP_SCRIPT + arguments + " > \"$TEST_ROOT/rows\"");
-        return new ShopRows(shell.run("cat \"$TEST_ROOT/rows\"").lines().collect(Collectors.toSet()));
+        Set<String> rows = new HashSet<>();
+        shell.run("cat \"$TEST_ROOT/rows\"").lines().forEach(row -> assertThat(rows.add(row))
+                .as("%s is returned only once by: %s", row, arguments)
+                .isTrue());
+        return new ShopRows(rows);
     }
 
     static ShopRows withIds(Collection<String> ids) {
