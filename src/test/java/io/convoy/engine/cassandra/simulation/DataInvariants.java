@@ -47,7 +47,11 @@ final class DataInvariants {
     private final Set<Cell> destroyedDeletions = new HashSet<>();
     private final Map<Cell, Set<String>> datacentersAtDeletion = new HashMap<>();
     private final Map<Cell, Set<Server>> unrepairedBeforeMove = new HashMap<>();
+    private final Set<QuorumLoss> quorumLosses = new HashSet<>();
     private int checkedPlacement = -1;
+
+    /** A fault has taken this version from the quorum of an old datacenter while its clients were there. */
+    private record QuorumLoss(SampleRow row, Cell cell, String datacenter) {}
 
     /** Creates the invariants. The predicate tells for which keyspaces the plan warns that deleted rows can come back. */
     DataInvariants(SimulatedCluster cluster, Predicate<String> isResurrectionNamed) {
@@ -75,6 +79,8 @@ final class DataInvariants {
                                         .collect(Collectors.toSet()));
             }
             recordDestroyedDeletion(row);
+            quorumLosses.removeIf(
+                    loss -> loss.row() == row && !canQuorumMiss(row, loss.cell(), loss.datacenter(), Instant.MAX));
             cluster.clients.listApplications().forEach(application -> checkReadable(row, application));
             checkLastCopy(row);
             for (int number = 1; number <= cluster.shape.datacenters(); number++) {
@@ -104,7 +110,13 @@ final class DataInvariants {
                         row, promised, application.datacenter, application.movedAt.minus(HINTS_IN_FLIGHT)))) {
             return;
         }
-        if (Exemption.DESTROYED_BY_FAULT.applyIf(rows.damaged.contains(row))
+        QuorumLoss loss = new QuorumLoss(row, promised, application.datacenter);
+        if (rows.damaged.contains(row) && application.datacenter.startsWith("old")) {
+            quorumLosses.add(loss);
+        }
+        // The copy can make such a version readable on the new side. After a rollback, the clients have what they had
+        // before.
+        if (Exemption.DESTROYED_BY_FAULT.applyIf(rows.damaged.contains(row) || quorumLosses.contains(loss))
                 || Exemption.DESTROYED_DELETION.applyIf(destroyedDeletions.contains(promised))
                 || Exemption.MINORITY_DELETION.applyIf(
                         cluster.allowance.allowsMinorityDeletion(row, promised, application.datacenter))
