@@ -25,6 +25,9 @@ final class PagedRows implements Iterator<RowValues> {
     private static final long TARGET_PAGE_BYTES = 1 << 20;
     private static final int MAX_PAGE_ROWS = 5_000;
 
+    /** A few small rows do not show that the next thousands are small. */
+    private static final long MAX_GROWTH = 16;
+
     private final CqlSession session;
     private final Deque<BoundStatement> queries;
     private final boolean adaptPageSize;
@@ -72,7 +75,8 @@ final class PagedRows implements Iterator<RowValues> {
         int rows = resultSet.remaining();
         int bytes = resultSet.getExecutionInfo().getResponseSizeInBytes();
         if (adaptPageSize && rows > 0 && bytes > 0) {
-            pageSize = (int) Math.max(1, Math.min(MAX_PAGE_ROWS, TARGET_PAGE_BYTES * rows / bytes));
+            long largest = Math.min(MAX_PAGE_ROWS, MAX_GROWTH * pageSize);
+            pageSize = (int) Math.max(1, Math.min(largest, TARGET_PAGE_BYTES * rows / bytes));
         }
         BoundStatement query = queries.remove();
         if (resultSet.hasMorePages()) {

@@ -136,6 +136,8 @@ public final class RowComparison {
     private SubrangeProgress scanRows(
             SubrangeProgress start, TokenSubrange subrange, RowSources sources, Instant now, long deadlineNanos) {
         ScanState scan = new ScanState(start);
+        // A page that outlasts the poll must not be discarded.
+        int firstPageSize = sources.left().chooseFirstPageSize(start);
         try {
             RowMergeIterator merge = new RowMergeIterator(
                     layout,
@@ -143,7 +145,8 @@ public final class RowComparison {
                     sources.right().readRows(subrange, start),
                     start.last().map(RowKey::partition));
             for (long pairs = 0; scan.rows < maxRows && pairs < countMaxPairs() && merge.hasNext(); pairs++) {
-                if (scan.isFull() || (scan.hasAdvanced() && System.nanoTime() - deadlineNanos >= 0)) {
+                boolean mayPause = scan.hasAdvanced() && pairs >= firstPageSize;
+                if (scan.isFull() || (mayPause && System.nanoTime() - deadlineNanos >= 0)) {
                     return scan.toPartialProgress();
                 }
                 scan.add(merge.next(), now);

@@ -20,7 +20,9 @@ import java.util.concurrent.CompletionStage;
 final class RowReader implements RowSource {
 
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(12);
-    private static final int FIRST_PAGE_ROWS = 256;
+
+    /** The first page is small, because the size of the rows is not known yet. */
+    private static final int FIRST_PAGE_ROWS = 16;
 
     private final CqlSession session;
     private final TableRowLayout layout;
@@ -36,8 +38,7 @@ final class RowReader implements RowSource {
     }
 
     /**
-     * Returns the rows of the token subrange that have not been compared yet. The page size is halved for each
-     * consecutive failed read, because a smaller page is less likely to exceed Cassandra's timeout or tombstone limit.
+     * Returns the rows of the token subrange that have not been compared yet.
      *
      * @param subrange the tokens from {@code after} (exclusive) to {@code until} (inclusive)
      * @param progress the position that the comparison of two datacenters has reached: the last compared row, if any,
@@ -51,8 +52,13 @@ final class RowReader implements RowSource {
         queries.add(prepareStatement(statements.selectTokenRange() + limitClause)
                 .setLong(0, startToken)
                 .setLong(1, subrange.until()));
-        return new PagedRows(
-                session, queries, Math.max(1, FIRST_PAGE_ROWS >> progress.failures()), progress.failures() == 0);
+        return new PagedRows(session, queries, chooseFirstPageSize(progress), progress.failures() == 0);
+    }
+
+    /** Each failed read halves the size, because a smaller page is less likely to exceed Cassandra's timeout or tombstone limit. */
+    @Override
+    public int chooseFirstPageSize(SubrangeProgress progress) {
+        return Math.max(1, FIRST_PAGE_ROWS >> progress.failures());
     }
 
     /**

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Reads a table in one datacenter. Both methods send their request without waiting for the response, so that two
+ * Reads a table in one datacenter. Reads send their request without waiting for the response, so that two
  * datacenters can be read at the same moment.
  */
 interface RowSource {
@@ -15,6 +15,11 @@ interface RowSource {
      * reached.
      */
     Iterator<RowValues> readRows(TokenSubrange subrange, SubrangeProgress progress);
+
+    /** Returns how many rows {@link #readRows} fetches before it returns the first. */
+    default int chooseFirstPageSize(SubrangeProgress progress) {
+        return 1;
+    }
 
     /**
      * Reads the current version of one row. For the key of a partition's static columns, it returns any row of the

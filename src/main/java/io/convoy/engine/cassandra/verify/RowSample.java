@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  */
 final class RowSample {
 
-    /** One page holds that many, so nothing is fetched in vain. */
+    /** The first two pages hold slightly more, so little is fetched in vain. */
     private static final int ROWS_PER_PART = 250;
 
     private static final int MAX_OPEN_PARTS = 200;

@@ -106,7 +106,6 @@ class DatacenterComparisonIT {
         CqlNode right = rig.clusterConnections().cqlNode(NEW.addresses().get(0));
         RowComparison comparison = RowComparison.of(left, BusyTables.KEYSPACE, "lines", Long.MAX_VALUE)
                 .orElseThrow();
-        // Each poll advances by one row but reads a whole page, so the range is limited to a few partitions.
         int partitions = 8;
         long lastToken = session.execute("SELECT DISTINCT token(id) FROM busy.lines")
                 .all()
@@ -114,7 +113,16 @@ class DatacenterComparisonIT {
                 .getLong(0);
         TokenSubrange range = new TokenSubrange(Long.MIN_VALUE, lastToken);
         SubrangeProgress progress = SubrangeProgress.notStarted();
+        assertThat(comparison
+                        .advance(progress, range, left, right, Instant.now(), System.nanoTime())
+                        .rows())
+                .as("a poll that is out of time compares its first page, in which the static row counts, and no more")
+                .isEqualTo(15);
         while (!progress.ended() && progress.failures() == 0) {
+            // After four failed reads, a page has one row, so the comparison resumes at every position.
+            while (progress.failures() < 4) {
+                progress = progress.withFailure("It timed out");
+            }
             progress = comparison.advance(progress, range, left, right, Instant.now(), System.nanoTime());
         }
 
