@@ -136,6 +136,7 @@ final class TwoKafkaWorld implements World {
 
     @Override
     public List<List<Fault>> listFaults(SimulatedConvoy convoy) {
+        server = convoy;
         owners = new Owners(estate, workload, convoy, ownersRandom);
         return List.of(
                 new ServerFaults(estate, machines).list(),
@@ -165,7 +166,6 @@ final class TwoKafkaWorld implements World {
         Stream.of(estate.source, estate.destination).forEach(side -> side.beforeCall = workload::interleave);
         staying.begin(link);
         destinationOwner.begin(link);
-        server = convoy;
         link.observeChanges(change -> protection.compareAccess());
         VirtualTime.every(CLEANUP_INTERVAL, () -> records.checkOwnership(TopicOwnership.load(openNotes())));
         VirtualTime.every(CLEANUP_INTERVAL, () -> Stream.of(estate.source, estate.destination)
