@@ -44,8 +44,8 @@ class NewTopicsTest {
     }
 
     private List<String> findAwaited(String from, String to) {
-        return new LastRecords(rig.clusters, from, to, false, from.equals(OLD), rig.nextContext())
-                .findLongBacklogs(Set.of("orders", "refunds")).stream()
+        return new CutoverPoll(rig.step(), rig.nextContext(), rig.clusters, List.of())
+                .lastRecords(from, to).findLongBacklogs(Set.of("orders", "refunds")).stream()
                         .map(StepObjection::name)
                         .toList();
     }
