@@ -1,5 +1,6 @@
 package io.convoy.simulation;
 
+import static com.google.common.collect.Comparators.max;
 import static io.convoy.simulation.VirtualTime.since;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,38 +9,30 @@ import io.convoy.common.base.HostResolver;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.amendment.AmendmentService;
 import io.convoy.migration.execution.run.Attempt;
-import io.convoy.migration.execution.run.ClientDowntime;
-import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
-import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.CopySteps;
 import io.convoy.migration.plan.model.GateWaits;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.StepTrait;
 import io.convoy.migration.schema.permits.InMemorySchemaTables;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Polls a {@link SimulatedConvoy} and plays the people who answer its gates and approve its amendments. To save processor
+ * Polls a {@link SimulatedConvoy} while {@link AnsweringPeople} answer it. To save processor
  * time, polls are left out while nothing ends on the cluster.
  */
 public final class LongMove {
@@ -47,12 +40,8 @@ public final class LongMove {
     public static final String NIGHTLY = "{name: nights, from: \"22:00\", to: \"06:00\"}";
     public static final String ALWAYS = "";
 
-    private static final Duration ANSWER_DELAY_IN_DOWNTIME = Duration.ofMinutes(1);
-
     private static final Duration LONGEST_SKIP_FOR_PEOPLE = Duration.ofMinutes(30);
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final Duration SHORTEST_STALL = Duration.ofMinutes(5);
-    private static final Duration REVIEW_INTERVAL = Duration.ofMinutes(20);
     private static final Duration LONGEST_OBJECTION = Duration.ofDays(3);
     private static final Duration LONGEST_MOVE = Duration.ofDays(200);
     private static final int POLLS_PER_REPORT = 100;
@@ -63,37 +52,16 @@ public final class LongMove {
     private final SimulatedConvoy convoy;
     private final LongMoveWorld world;
     private final InMemoryRun tables;
-    private final Duration answerDelay;
+    private final AnsweringPeople people;
     private final Map<PlannedStep, Duration> workingTimes = new LinkedHashMap<>();
     private final Map<StepId, PlannedStep> firstVersions = new HashMap<>();
-    private final Map<StepId, Instant> firstAskedAt = new HashMap<>();
 
     private Optional<Instant> nextCompletion = Optional.empty();
     private Instant changedAt = VirtualTime.now();
     private Instant unobjectedAt = VirtualTime.now();
-    private Optional<Instant> stoppedAt = Optional.empty();
-    private Duration longestDowntime = Duration.ZERO;
-    private @Nullable Question question;
-    private boolean hasAnsweredEarly;
-
-    /** The gates whose clients have moved, and whose answer is left to Convoy's observation. */
-    private final Set<StepId> leftToConvoy = new HashSet<>();
 
     /** The latest poll's message without its figures. When it changes, the step is not idle. */
     private String activity = "";
-
-    /** A request to people. Its time counts as work if the step continues without an answer. */
-    private static final class Question {
-        final StepId step;
-        final RunState.Direction direction;
-        Duration waited = Duration.ZERO;
-        boolean isAnswerDue;
-
-        Question(Attempt attempt) {
-            this.step = attempt.step();
-            this.direction = attempt.direction();
-        }
-    }
 
     /** Resets the clock, and returns Convoy's beans for one engine. The caller adds the simulated connections. */
     public static Beans createBeans(String... enginePackages) {
@@ -128,8 +96,12 @@ public final class LongMove {
         this.convoy = new SimulatedConvoy(beans, world, window);
         this.world = world;
         this.tables = convoy.tables;
-        this.answerDelay = answerDelay;
-        VirtualTime.every(REVIEW_INTERVAL, this::reviewAmendment);
+        this.people = new AnsweringPeople(
+                convoy,
+                world,
+                answerDelay,
+                () -> changedAt = VirtualTime.now(),
+                (step, time) -> workingTimes.merge(step, time, Duration::plus));
     }
 
     /** Polls at once, and often again, because something has happened. */
@@ -140,32 +112,19 @@ public final class LongMove {
 
     /** Makes the operator answer the point of no return when it is asked ahead of its step. */
     public void answerEarlyQuestions() {
-        VirtualTime.every(REVIEW_INTERVAL, () -> convoy.get(RunService.class)
-                .findEarlyQuestion(tables.current())
-                .filter(early -> convoy.isUp() && since(early.since()).compareTo(answerDelay) >= 0)
-                .ifPresent(early -> convoy.submit(() -> {
-                    convoy.get(Trace.class).record("the operator answers early: " + early.describe());
-                    world.followEarlyQuestion(early.doubts().toString());
-                    convoy.get(RunService.class)
-                            .confirmStep(convoy.id(), new StepId(early.step()), "done", SimulatedConvoy.OPERATOR);
-                    hasAnsweredEarly = true;
-                })));
+        people.answerEarlyQuestions();
     }
 
     /** Starts the next run, whose people have been asked nothing yet. */
     public void startAgain(ChangePlan plan) {
         convoy.startAgain(plan);
         firstVersions.clear();
-        firstAskedAt.clear();
-        leftToConvoy.clear();
-        question = null;
-        hasAnsweredEarly = false;
-        stoppedAt = Optional.empty();
+        people.forgetQuestions();
         wakeUp();
     }
 
     public boolean hasAnsweredEarly() {
-        return hasAnsweredEarly;
+        return people.hasAnsweredEarly();
     }
 
     public SimulatedConvoy convoy() {
@@ -191,7 +150,7 @@ public final class LongMove {
         } finally {
             SERVER_LOG.setLevel(level);
         }
-        return new MoveFigures(workingTimes, longestDowntime, since(VirtualTime.START), polls);
+        return new MoveFigures(workingTimes, people.longestDowntime(), since(VirtualTime.START), polls);
     }
 
     private void requireNoLastingObjection(Attempt attempt) {
@@ -203,20 +162,6 @@ public final class LongMove {
         require(since(unobjectedAt).compareTo(LONGEST_OBJECTION) < 0, "needs more than an answer");
     }
 
-    /** An approval is refused if the cluster has changed again, so the reviewer comes back later. */
-    private void reviewAmendment() {
-        convoy.get(AmendmentService.class)
-                .findPending(convoy.id())
-                .filter(amendment -> convoy.isUp()
-                        && !convoy.state().isFinal()
-                        && since(amendment.proposedAt()).compareTo(answerDelay) >= 0)
-                .ifPresent(amendment -> convoy.submit(() -> {
-                    convoy.get(Trace.class).record("the operator approves amendment " + amendment.number());
-                    convoy.get(AmendmentService.class)
-                            .approve(convoy.id(), amendment.number(), amendment.digest(), "", SimulatedConvoy.OPERATOR);
-                }));
-    }
-
     /** Polls once, shows the observer the attempt if a step was called, and lets the time pass until the next poll. */
     public void pollAndWait(Consumer<Optional<Attempt>> observer) {
         Instant start = VirtualTime.now();
@@ -224,7 +169,7 @@ public final class LongMove {
         // An amendment may edit a step that has begun, whose time and estimate must still count once.
         PlannedStep current = position.plan().steps().get(position.step());
         PlannedStep step = firstVersions.computeIfAbsent(current.id(), key -> current);
-        if (hasAnsweredEarly || GateWaits.of(world.cluster()).waivesPointOfNoReturn()) {
+        if (people.hasAnsweredEarly() || GateWaits.of(world.cluster()).waivesPointOfNoReturn()) {
             convoy.checkNetworkForPointOfNoReturn();
         }
         Optional<Attempt> attempt = convoy.poll();
@@ -235,21 +180,17 @@ public final class LongMove {
             awaitContinuation(position);
             return;
         }
-        followRequest(step, attempt.get());
+        people.followRequest(step, attempt.get());
         skipIdlePolls(attempt.get());
-        if (question != null && question.isAnswerDue) {
-            answer(step);
-        }
-        Question asked = question;
+        people.answerIfDue(step);
+        boolean isAsked = people.hasOpenQuestion();
         boolean awaitsApproval = attempt.get()
                         .findRequest(tables.current().state())
                         .isPresent()
                 && convoy.get(AmendmentService.class).findPending(convoy.id()).isPresent();
         VirtualTime.advanceTo(() -> tables.nextPollAt);
-        workingTimes.merge(step, asked == null && !awaitsApproval ? since(start) : Duration.ZERO, Duration::plus);
-        if (asked != null) {
-            asked.waited = asked.waited.plus(since(start));
-        }
+        workingTimes.merge(step, !isAsked && !awaitsApproval ? since(start) : Duration.ZERO, Duration::plus);
+        people.addWaitingTime(since(start));
     }
 
     /** Polls a run that must not stop meanwhile. */
@@ -282,86 +223,6 @@ public final class LongMove {
         changedAt = VirtualTime.now();
     }
 
-    private void followRequest(PlannedStep step, Attempt attempt) {
-        Optional<OperatorRequest> request = attempt.findRequest(tables.current().state());
-
-        boolean isAsking = request.isPresent()
-                && attempt.findGateClosure().isEmpty()
-                && !world.isLeftToOwners(step.apply(), request.get())
-                && (isGate(step) || request.get().need() != OperatorRequest.Need.CORRECTION);
-        if (question != null && (!question.step.equals(step.id()) || question.direction != attempt.direction())) {
-            question = null;
-        }
-        if (isAsking && question == null) {
-            Question asked = new Question(attempt);
-            question = asked;
-            changedAt = VirtualTime.now();
-            VirtualTime.after(findAnswerDelay(step), () -> {
-                // Polls have been left out, so the question may be outdated. It is answered after the next one.
-                asked.isAnswerDue = true;
-                tables.wakeUp(convoy.id());
-            });
-        } else if (!isAsking && question != null) {
-            if (!step.apply().waitsForOperator()) {
-                workingTimes.merge(step, question.waited, Duration::plus);
-            }
-            question = null;
-            changedAt = VirtualTime.now();
-        }
-    }
-
-    /** People stand by while their clients are down, and when a gate that had closed opens again after their day. */
-    private Duration findAnswerDelay(PlannedStep step) {
-        if (stoppedAt.isPresent()) {
-            return ANSWER_DELAY_IN_DOWNTIME;
-        }
-        if (leftToConvoy.contains(step.id())) {
-            return PATIENCE;
-        }
-        return takesAnswer(step.apply())
-                ? max(
-                        ANSWER_DELAY_IN_DOWNTIME,
-                        answerDelay.minus(since(firstAskedAt.computeIfAbsent(step.id(), key -> VirtualTime.now()))))
-                : answerDelay;
-    }
-
-    private void answer(PlannedStep step) {
-        question = null;
-        changedAt = VirtualTime.now();
-        Position position = convoy.position();
-        boolean isLeftToConvoy = position.direction() == RunState.Direction.FORWARD
-                && GateWaits.of(world.cluster()).classify(step) == GateWaits.Wait.CLIENTS
-                && leftToConvoy.add(step.id());
-        convoy.get(Trace.class).record((isLeftToConvoy ? "the owners follow " : "the operator answers ") + step.id());
-        boolean isReturn = isAskedToReturnClients();
-        world.act(isReturn ? new Position(position.plan(), position.step(), RunState.Direction.BACK) : position);
-        if (isGate(step) && !isLeftToConvoy) {
-            StepId name = convoy.get(RunService.class)
-                    .listSteps(tables.current())
-                    .get(position.step())
-                    .rules()
-                    .requiredName()
-                    .map(StepId::new)
-                    .orElse(step.id());
-            convoy.submit(() ->
-                    convoy.get(RunService.class).confirmStep(convoy.id(), name, "done", SimulatedConvoy.OPERATOR));
-        }
-        tables.wakeUp(convoy.id());
-        ClientDowntime.findAt(position.plan().steps(), position.step()).ifPresent(downtime -> {
-            Instant stop = stoppedAt.orElse(VirtualTime.now());
-            longestDowntime = max(longestDowntime, since(stop));
-            stoppedAt = isReturn || position.step() == downtime.start() ? Optional.empty() : Optional.of(stop);
-        });
-    }
-
-    private boolean isAskedToReturnClients() {
-        return convoy.get(RunService.class)
-                .findRequest(tables.current())
-                .flatMap(OperatorRequest::title)
-                .filter("Start the clients again on the old nodes"::equals)
-                .isPresent();
-    }
-
     private void skipIdlePolls(Attempt attempt) {
         Instant now = VirtualTime.now();
         Optional<Instant> previous = nextCompletion;
@@ -384,21 +245,8 @@ public final class LongMove {
             changedAt = now;
             return;
         }
-        Duration limit = question == null ? world.longestSkip() : LONGEST_SKIP_FOR_PEOPLE;
+        Duration limit = people.hasOpenQuestion() ? LONGEST_SKIP_FOR_PEOPLE : world.longestSkip();
         tables.nextPollAt = now.plus(max(interval, idleTime.compareTo(limit) < 0 ? idleTime : limit));
-    }
-
-    private boolean isGate(PlannedStep step) {
-        return convoy.state()
-                .currentDirection()
-                .selectStep(step)
-                .filter(LongMove::takesAnswer)
-                .isPresent();
-    }
-
-    private static boolean takesAnswer(Step step) {
-        return step.waitsForOperator()
-                || step.traits().find(StepTrait.SwitchesService.class).isPresent();
     }
 
     private void require(boolean condition, String problem) {
@@ -406,9 +254,5 @@ public final class LongMove {
             throw new AssertionError("At %s the run %s: %s%n%s"
                     .formatted(VirtualTime.now(), problem, tables.current().state(), tables.describeLatestLog()));
         }
-    }
-
-    private static Duration max(Duration first, Duration second) {
-        return first.compareTo(second) < 0 ? second : first;
     }
 }
