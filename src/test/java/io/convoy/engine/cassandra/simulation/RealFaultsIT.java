@@ -85,11 +85,7 @@ class RealFaultsIT extends FaultContract {
 
     @Override
     void cutPowerOfOldNode() {
-        oldSide.nodes().forEach(LabNode::kill);
-    }
-
-    @Override
-    void startOldNodeAndReplaceNewNode() {
+        // A hint that is sent before the node counts as down can wait in the connection until the node is back.
         connections()
                 .jmxNode(NEW_NODE)
                 .call(beans -> Optional.ofNullable(beans.invoke(
@@ -97,6 +93,11 @@ class RealFaultsIT extends FaultContract {
                         "pauseDispatch",
                         null,
                         null)));
+        oldSide.nodes().forEach(LabNode::kill);
+    }
+
+    @Override
+    void startOldNodeAndReplaceNewNode() {
         rig.close();
         oldSide.start();
         // The node is running, so this only waits until both see each other again.
