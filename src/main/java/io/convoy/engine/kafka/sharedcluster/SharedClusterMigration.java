@@ -156,8 +156,10 @@ public record SharedClusterMigration(
     /** Returns the brokers to unregister: the old ones, and those that an abandoned run has stopped or replaced. */
     List<PlannedBroker> leavingBrokers() {
         Map<String, Integer> gone = new TreeMap<>(earlierIds);
+        // A listed node keeps its earlier id, unless a running broker shows which id it has now.
         Stream.of(nodes.sourceNodes(), nodes.sourceControllers(), nodes.targetNodes(), nodes.targetControllers())
                 .flatMap(List::stream)
+                .filter(node -> findBrokerOn(node).isEmpty())
                 .forEach(node -> node.address().ifPresent(gone::remove));
         nodes.sourceNodes().forEach(node -> findRetiredId(node).ifPresent(id -> gone.put(node.name(), id)));
         return Stream.concat(
