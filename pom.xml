@@ -887,6 +887,8 @@
                   <groups>(${tests.tags}) &amp; !io.quarkus.test.junit.QuarkusTest</groups>
                   <!-- There are more forks than cores, because many tests wait for a database or a timeout. -->
                   <forkCount>3</forkCount>
+                  <!-- The simulator's classes take longest, and each uses one core, so they must start early. -->
+                  <runOrder>reversealphabetical</runOrder>
                   <argLine>@{argLine} ${tests.jvm}</argLine>
                 </configuration>
               </execution>

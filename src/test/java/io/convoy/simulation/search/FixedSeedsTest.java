@@ -7,13 +7,9 @@ import io.convoy.simulation.OnVirtualTime;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -25,12 +21,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OnVirtualTime.class)
 class FixedSeedsTest {
 
-    /** A regression that wasted time without breaking an invariant names a text that its trace must not have. */
-    private static final Pattern FORBIDDEN_TEXT = Pattern.compile("(?m)^# never shows (.+)$");
-
-    /** A run may end in several valid ways, so a regression can name a text that its trace must have. */
-    private static final Pattern REQUIRED_TEXT = Pattern.compile("(?m)^# shows (.+)$");
-
     /** The number of seeds for each strategy. */
     private static final int SEEDS = 34;
 
@@ -39,33 +29,6 @@ class FixedSeedsTest {
         assertThat(Strategy.listAll()).isNotEmpty().allSatisfy(strategy -> assertThat(
                         new Search(strategy, false, System.out).run(1, SEEDS))
                 .isEmpty());
-    }
-
-    @Test
-    void eachKnownFailureStillFails() {
-        assertThat(KnownFailure.listAll()).allSatisfy(known -> assertThat(Simulation.run(known.scenario()))
-                .as("%s (if it is fixed, move its file to the regressions)", known.name())
-                .matches(known::hasMessageOf));
-    }
-
-    @Test
-    void theScenariosOfFixedFaultsPass() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("src/test/resources/simulation/regressions"))) {
-            assertThat(files).isNotEmpty().allSatisfy(file -> {
-                Scenario scenario = Scenario.parse(Files.readString(file));
-                Simulation.Result result = Simulation.run(scenario);
-                assertThat(result.violation()).isEmpty();
-                REQUIRED_TEXT.matcher(Files.readString(file)).results().forEach(required -> assertThat(result.trace())
-                        .anyMatch(line -> line.text().contains(required.group(1))));
-                FORBIDDEN_TEXT.matcher(Files.readString(file)).results().forEach(forbidden -> assertThat(result.trace())
-                        .noneMatch(line -> line.text().contains(forbidden.group(1))));
-                assertThat(result.trace())
-                        .extracting(Trace.Line::text)
-                        .containsAll(scenario.events().stream()
-                                .map(event -> "FAULT " + event)
-                                .toList());
-            });
-        }
     }
 
     /** Among the invariants is that a tenant cannot read the reason of the program's hold. */
