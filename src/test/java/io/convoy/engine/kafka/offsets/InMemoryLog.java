@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.offsets;
 
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
 import io.convoy.Stubs;
 import io.convoy.engine.kafka.connection.OffsetSync;
 import io.convoy.engine.kafka.connection.RecordLogs;
@@ -90,10 +92,12 @@ public final class InMemoryLog implements RecordLogs {
     public Map<LogRange, List<RecordDigest>> readRecords(Collection<LogRange> ranges) {
         Map<LogRange, List<RecordDigest>> results = new HashMap<>();
         for (LogRange range : ranges) {
-            List<RecordDigest> found =
-                    records.subMap(range.from(), Math.max(range.from(), range.to())).values().stream()
-                            .limit(range.limit())
-                            .toList();
+            // A stream would first count all records of the range.
+            List<RecordDigest> found = Lists.newArrayList(Iterators.limit(
+                    records.subMap(range.from(), Math.max(range.from(), range.to()))
+                            .values()
+                            .iterator(),
+                    range.limit()));
             recordsRead += found.size();
             results.put(range, found);
         }
