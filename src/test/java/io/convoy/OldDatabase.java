@@ -31,7 +31,7 @@ public final class OldDatabase {
         }
         url = sharedUrl.replace("/convoy?", "/" + name + "?");
         dataSource.setUrl(url);
-        migrateTo(version);
+        migrate(dataSource, version);
     }
 
     public Connection connect() throws SQLException {
@@ -54,10 +54,10 @@ public final class OldDatabase {
 
     /** Applies the remaining migrations, as Convoy does at startup. */
     public void upgrade() {
-        migrateTo("latest");
+        migrate(dataSource, "latest");
     }
 
-    private void migrateTo(String version) {
+    public static void migrate(DataSource dataSource, String version) {
         Flyway.configure()
                 .dataSource(dataSource)
                 .javaMigrations(new QuartzTables())

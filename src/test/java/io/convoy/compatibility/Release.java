@@ -1,13 +1,17 @@
 package io.convoy.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.module.ModuleDescriptor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,6 +29,14 @@ record Release(String name) {
                     .map(directory -> new Release(directory.getFileName().toString()))
                     .toList();
         }
+    }
+
+    /** Returns the release with the highest version. The first releases are named by their commits. */
+    static Release latest() throws IOException {
+        return all().stream()
+                .filter(release -> release.name.contains("."))
+                .max(Comparator.comparing(release -> ModuleDescriptor.Version.parse(release.name)))
+                .orElseThrow();
     }
 
     Path file(String file) {
@@ -92,5 +104,17 @@ record Release(String name) {
     @Override
     public String toString() {
         return name;
+    }
+
+    void assertExplained(String subject, List<String> differences) throws IOException {
+        List<String> unexplained = withoutExplained(differences);
+        Path report = Files.write(Path.of("target", "unexplained-" + subject + "-" + name + ".txt"), unexplained);
+        assertThat(unexplained)
+                .as("Restore what %s lists, or give a reason in %s", report, file("differences.txt"))
+                .isEmpty();
+    }
+
+    static String text(JsonNode object, String property) {
+        return object.path(property).asText();
     }
 }

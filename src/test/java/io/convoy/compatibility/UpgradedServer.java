@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.PostgresForTests;
 import io.convoy.cli.demo.ConvoyJvm;
 import io.convoy.reporting.export.destination.DirectoryDestination;
 import io.convoy.reporting.export.format.StoredCopy;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -21,31 +18,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.postgresql.PGConnection;
 
 /** The packaged current build on the database and the home directory of a release's fixture. */
 final class UpgradedServer implements AutoCloseable {
-    private static final Pattern COPY =
-            Pattern.compile("^(COPY [^\\n]* FROM stdin);\\n(.*?)^\\\\\\.\\n", Pattern.MULTILINE | Pattern.DOTALL);
-
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Path directory;
-    private final String databaseUrl;
+    private final FixtureDatabase database;
     private final int port;
     private Optional<Process> process = Optional.empty();
 
@@ -63,8 +49,7 @@ final class UpgradedServer implements AutoCloseable {
             }
         }
         copyExports(release.file("exports"), Files.createDirectory(directory.resolve("exports")));
-        databaseUrl = createDatabase("release_" + release.name().replaceAll("\\W", "_"));
-        restore(release.read("database.sql"));
+        database = new FixtureDatabase(release, "served");
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
@@ -82,37 +67,6 @@ final class UpgradedServer implements AutoCloseable {
         return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
     }
 
-    private static String createDatabase(String name) throws SQLException {
-        String url = Objects.requireNonNull(new PostgresForTests().start().get("quarkus.datasource.jdbc.url"));
-        try (Connection connection = DriverManager.getConnection(url);
-                Statement statement = connection.createStatement()) {
-            statement.execute("create database " + name);
-        }
-        return url.replace("/convoy?", "/" + name + "?");
-    }
-
-    private void restore(String dump) throws SQLException, IOException {
-        try (Connection connection = DriverManager.getConnection(databaseUrl);
-                Statement statement = connection.createStatement()) {
-            int position = 0;
-            for (Matcher copy = COPY.matcher(dump); copy.find(); position = copy.end()) {
-                statement.execute(dump.substring(position, copy.start()));
-                connection
-                        .unwrap(PGConnection.class)
-                        .getCopyAPI()
-                        .copyIn(copy.group(1), new StringReader(copy.group(2)));
-            }
-            statement.execute(dump.substring(position));
-            // Unfinished steps become overdue a few minutes after the recording. This makes a new fixture behave like
-            // an old one.
-            statement.execute(
-                    "update public.step_attempt set started_at = started_at - interval '1 year' where result is null");
-            // Permits last for minutes. This keeps those open that were open at the recording.
-            statement.execute("update public.schema_permit set expires_at = now() + interval '1 day'"
-                    + " where returned_at is null and expires_at > (select max(at) from public.audit_entry)");
-        }
-    }
-
     void start() throws IOException {
         ProcessBuilder command = ConvoyJvm.createCommand(ConvoyJvm.findJar(), "-Xms256m")
                 .directory(directory.toFile())
@@ -121,7 +75,7 @@ final class UpgradedServer implements AutoCloseable {
         command.command().add("up");
         command.environment()
                 .putAll(Map.of(
-                        "QUARKUS_DATASOURCE_JDBC_URL", databaseUrl,
+                        "QUARKUS_DATASOURCE_JDBC_URL", database.url(),
                         "CONVOY_HOME", "home",
                         "CONVOY_PORT", Integer.toString(port),
                         "CONVOY_EXECUTION_ATTEMPTS", "1000",
@@ -157,21 +111,8 @@ final class UpgradedServer implements AutoCloseable {
         return Release.parse(answer.body());
     }
 
-    /** Returns each row as an object of texts. */
-    List<JsonNode> query(String select) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(databaseUrl);
-                Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(select)) {
-            List<JsonNode> rows = new ArrayList<>();
-            while (result.next()) {
-                ObjectNode row = Release.JSON.createObjectNode();
-                for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
-                    row.put(result.getMetaData().getColumnLabel(column), result.getString(column));
-                }
-                rows.add(row);
-            }
-            return rows;
-        }
+    FixtureDatabase database() {
+        return database;
     }
 
     List<StoredCopy> readExportedFiles() throws IOException {
