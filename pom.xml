@@ -66,7 +66,9 @@
     <spotless.since>NONE</spotless.since>
     <!-- The tags of the *Test classes and of the *IT classes to run. -->
     <tests.tags>!slow</tests.tags>
-    <it.tags>demo</it.tags>
+    <it.tags>smallest</it.tags>
+    <!-- Whether each test JVM reports its progress every 20 seconds. -->
+    <tests.progress>true</tests.progress>
     <!-- The Quarkus tests share one server, so they all run in the same tier. -->
     <tests.quarkus.phase>none</tests.quarkus.phase>
     <!-- Tests end before the optimising compiler has paid for itself. Those that are named, as benchmarks are, keep it. -->
@@ -697,6 +699,7 @@
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
             <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
+            <convoy.tests.progress>${tests.progress}</convoy.tests.progress>
           </systemPropertyVariables>
           <!-- Child processes inherit this, so that no test asks a cloud's metadata service for credentials. -->
           <environmentVariables>
@@ -724,6 +727,7 @@
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
             <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
+            <convoy.tests.progress>${tests.progress}</convoy.tests.progress>
             <convoy.jar>${it.jar}</convoy.jar>
             <convoy.archive>${project.build.directory}/${project.build.finalName}.tar.gz</convoy.archive>
             <convoy.version>${project.version}</convoy.version>
@@ -742,7 +746,7 @@
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <groups>${it.tags}</groups>
           <includes>
-            <include>**/DemoMigrationIT.java</include>
+            <include>**/SmallestMovesIT.java</include>
           </includes>
         </configuration>
       </plugin>
@@ -969,8 +973,9 @@
         <spotless.phase>process-sources</spotless.phase>
         <compiler.lint>-Xlint:all,-processing,-serial,-classfile</compiler.lint>
         <compiler.plugin>${errorprone.arguments}</compiler.plugin>
-        <tests.tags>slow</tests.tags>
-        <it.tags>!demo &amp; !nightly</it.tags>
+        <tests.tags>slow &amp; !release</tests.tags>
+        <tests.progress>false</tests.progress>
+        <it.tags>!smallest &amp; !release &amp; !nightly</it.tags>
         <tests.quarkus.phase>test</tests.quarkus.phase>
         <sbom.phase>package</sbom.phase>
       </properties>
@@ -996,6 +1001,7 @@
         <compiler.lint>-Xlint:all,-processing,-serial,-classfile</compiler.lint>
         <compiler.plugin>${errorprone.arguments}</compiler.plugin>
         <tests.tags>any() | none()</tests.tags>
+        <tests.progress>false</tests.progress>
         <it.tags>any() | none()</it.tags>
         <tests.jvm>-XX:+UseParallelGC</tests.jvm>
         <tests.quarkus.phase>test</tests.quarkus.phase>

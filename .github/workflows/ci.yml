@@ -42,14 +42,14 @@ jobs:
       - name: Run mvn verify
         run: runuser -u tester -- sh -c 'cd /home/tester/convoy && mvn -B -ntp verify'
 
-  # .ci/run for each change. The schedule runs the nightly tests instead, in parts, because a job may take only six hours.
+  # .ci/run for each change. The schedule runs the release tier, and the nightly tests in parts, because a job may take only six hours.
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
-        part: ${{ fromJSON(github.event_name == 'schedule' && '["unit", "moves", "engines", "simulator", "other"]' || '["ci"]') }}
+        part: ${{ fromJSON(github.event_name == 'schedule' && '["release", "unit", "moves", "engines", "simulator", "other"]' || '["ci"]') }}
     container:
       # .ci/run needs root and installs Debian's packages.
       image: debian:12
@@ -99,8 +99,12 @@ jobs:
         if: matrix.part == 'ci'
         run: .ci/run
 
+      - name: Run the release tier
+        if: matrix.part == 'release'
+        run: .ci/run --release
+
       - name: Run the nightly tests
-        if: matrix.part != 'ci'
+        if: matrix.part != 'ci' && matrix.part != 'release'
         env:
           PART: ${{ matrix.part }}
         run: |

@@ -7,6 +7,7 @@ import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJarResolver;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Downloads the lab's servers for the lanes of {@code .ci/full}, which run without a network. */
@@ -23,6 +24,8 @@ public final class LaneDownloads {
                         ServerArtifact.forKafka(ServerArtifact.LAST_KAFKA_WITH_ZOOKEEPER),
                         ServerArtifact.forMirrorMaker(KafkaLayout.DEFAULT_VERSION))
                 .forEach(new ServerJarResolver(LabHome.standard())::resolveJars);
-        Keycloak.download();
+        if (List.of(arguments).contains("--release")) {
+            Keycloak.download();
+        }
     }
 }

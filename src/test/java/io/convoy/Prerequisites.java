@@ -3,10 +3,6 @@ package io.convoy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.convoy.lab.files.LoopbackAddresses;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 
 /** Skips the tests that this machine cannot run. With {@code -Dconvoy.tests.require-all}, as in CI, they fail instead. */
 public final class Prerequisites {
@@ -25,8 +21,7 @@ public final class Prerequisites {
             throw new AssertionError("This test may not be skipped, and needs " + prerequisite);
         }
         String reason = "A test is skipped because it needs " + prerequisite;
-        // Surefire sends System.err to a file, but passes the process's own stream on to the console.
-        new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8).println(reason);
+        BuildConsole.println(reason);
         abort(reason);
     }
 }

@@ -7,7 +7,7 @@ import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJarResolver;
 import java.util.stream.Stream;
 
-/** Downloads the jars of the demo's servers, so that {@link DemoMigrationIT} can run without a network. */
+/** Downloads the jars of the demo's servers, so that the demo and the default build's moves can run without a network. */
 public final class DemoDownloads {
 
     private DemoDownloads() {}

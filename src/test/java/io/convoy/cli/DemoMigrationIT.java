@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The only test on real clusters in the default build. */
+/** Runs the README's demo from the unpacked archive. */
 @Tag("demo")
 class DemoMigrationIT {
 

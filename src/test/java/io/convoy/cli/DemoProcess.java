@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * Runs the demo in its own process, as a new user would. The exit code shows whether data was lost, and the last lines
  * show what failed.
  */
-final class DemoProcess {
+public final class DemoProcess {
 
     private static final long TIMEOUT_MINUTES = 30;
     private static final Pattern CONSOLE_URL = Pattern.compile("in the console: (http://127\\.0\\.0\\.1:\\d+)");
@@ -26,7 +26,7 @@ final class DemoProcess {
     private DemoProcess() {}
 
     /** Runs the demo, asserts that it succeeds, and returns its output. */
-    static String run(String... options) throws IOException, InterruptedException {
+    public static String run(String... options) throws IOException, InterruptedException {
         return awaitSuccess(start(options));
     }
 

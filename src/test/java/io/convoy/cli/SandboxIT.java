@@ -22,6 +22,7 @@ import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +95,7 @@ class SandboxIT {
     }
 
     @Test
+    @Tag("release")
     void theSampleFleetStartsWeeksIntoItsProgramAndContinues() throws Exception {
         Path directory;
         try (RunningSandbox sandbox = new RunningSandbox(archive, Map.of())) {

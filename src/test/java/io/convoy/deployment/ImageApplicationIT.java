@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
  * compilation. {@link ImageIT} compiles them again.
  */
 @Timeout(900)
+@Tag("release")
 class ImageApplicationIT {
 
     private static final Path CLASSES = Path.of("target", "classes");

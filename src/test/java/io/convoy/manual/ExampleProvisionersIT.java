@@ -25,6 +25,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Runs {@code docs/examples/provisioners} with the real ssh, Ansible and OpenTofu. A small process stands in for the server. */
 @Tag("manual")
+@Tag("release")
 class ExampleProvisionersIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();

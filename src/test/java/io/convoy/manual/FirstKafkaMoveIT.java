@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @ExtendWith(OnLabHosts.class)
 @Tag("manual")
+@Tag("release")
 class FirstKafkaMoveIT {
 
     private static final String OLD_ZOOKEEPER = "10.9.9.1";

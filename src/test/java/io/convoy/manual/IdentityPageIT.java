@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * as two sites.
  */
 @Tag("manual")
+@Tag("release")
 class IdentityPageIT {
     private static final String REALM = "convoy";
     private static final String PLAN_PAGE = "/ui/clusters/orders/plans/1";

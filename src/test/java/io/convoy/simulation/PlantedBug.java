@@ -55,10 +55,9 @@ public record PlantedBug(String name, String witness, Map<String, String> result
         return Optional.ofNullable(active.get(call));
     }
 
-    public String readWitness() throws IOException {
+    public Path findWitnessFile() {
         Path own = FILE.resolveSibling("witnesses").resolve(witness);
-        return Files.readString(
-                Files.exists(own) ? own : FILE.resolveSibling("regressions").resolve(witness));
+        return Files.exists(own) ? own : FILE.resolveSibling("regressions").resolve(witness);
     }
 
     public <T> T runWith(Supplier<T> work) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 /** A whole Convoy on a PostgreSQL with a synchronous standby: the first is killed for good, then the other one's disk is full. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
+@Tag("release")
 class DatabaseTroubleIT {
 
     private static final Logger LOG = Logger.getLogger(DatabaseTroubleIT.class);

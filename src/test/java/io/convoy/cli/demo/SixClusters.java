@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The servers of {@code docs/examples/first-program/clusters.csv}, and their clients. */
 final class SixClusters {
@@ -35,15 +35,26 @@ final class SixClusters {
             "searches", defineBrokers("searches", "127.165", true),
             "visits", defineBrokers("visits", "127.166", true));
 
+    static final List<String> NAMES = Stream.concat(CASSANDRA.keySet().stream(), KAFKA.keySet().stream())
+            .sorted()
+            .toList();
+
     private SixClusters() {}
 
-    static void start(Lab lab) {
-        lab.defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
-        CASSANDRA.keySet().parallelStream().forEach(name -> startCassandra(lab, name));
-        KAFKA.values().parallelStream().forEach(brokers -> {
-            lab.defineKafkaCluster(brokers.source().cluster(), brokers.source().orders())
-                    .start();
-            brokers.createWitnessTopics(2);
+    static void start(Lab lab, List<String> names) {
+        if (names.contains("searches") || names.contains("visits")) {
+            lab.defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
+        }
+        names.parallelStream().forEach(name -> {
+            DemoBrokers brokers = KAFKA.get(name);
+            if (brokers == null) {
+                startCassandra(lab, name);
+            } else {
+                lab.defineKafkaCluster(
+                                brokers.source().cluster(), brokers.source().orders())
+                        .start();
+                brokers.createWitnessTopics(2);
+            }
         });
     }
 
@@ -63,18 +74,16 @@ final class SixClusters {
         return secrets;
     }
 
-    static Map<String, DemoWorkload> startClients(ConvoyClient client) {
-        Map<String, DemoWorkload> workloads = new TreeMap<>();
-        CASSANDRA.forEach((name, network) -> workloads.put(
-                name,
-                CassandraDemoWorkload.start(
+    static DemoWorkload startClients(ConvoyClient client, String name) {
+        DemoBrokers brokers = KAFKA.get(name);
+        return brokers != null
+                ? brokers.startWorkload()
+                : CassandraDemoWorkload.start(
                         client,
                         new ClusterName(name),
-                        LabAccounts.applicationLogin(List.of(network + ".1.1"), "old"),
-                        () -> LabAccounts.applicationLogin(List.of(network + ".2.1"), "new"),
-                        REQUESTS_PER_SECOND)));
-        KAFKA.forEach((name, brokers) -> workloads.put(name, brokers.startWorkload()));
-        return workloads;
+                        LabAccounts.applicationLogin(List.of(CASSANDRA.get(name) + ".1.1"), "old"),
+                        () -> LabAccounts.applicationLogin(List.of(CASSANDRA.get(name) + ".2.1"), "new"),
+                        REQUESTS_PER_SECOND);
     }
 
     private static void startCassandra(Lab lab, String name) {

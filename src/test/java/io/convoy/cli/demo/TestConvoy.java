@@ -99,11 +99,16 @@ final class TestConvoy implements AutoCloseable {
     }
 
     void startWave(String name) {
+        startWave(name, List.of(clusterName.value()));
+    }
+
+    /** Starts a wave whose clusters all move at the same time. */
+    void startWave(String name, List<String> clusters) {
         client().put(
                         "/program",
                         Map.of(
-                                "limits", Map.of("clusters", 1),
-                                "waves", List.of(Map.of("name", name, "clusters", List.of(clusterName)))));
+                                "limits", Map.of("clusters", clusters.size()),
+                                "waves", List.of(Map.of("name", name, "clusters", clusters))));
         client().post("/waves/" + name + "/start", Map.of());
     }
 

@@ -14,10 +14,12 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
 /** Uses the real pool with a single place, so that one leaked connection makes the next request fail. */
+@Tag("slow")
 class DedicatedConnectionsTest {
 
     private AgroalDataSource pool;

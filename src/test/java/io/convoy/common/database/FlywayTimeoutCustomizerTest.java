@@ -12,9 +12,11 @@ import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.migration.Context;
 import org.flywaydb.core.api.migration.JavaMigration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A database that answers nothing for a second is given up here, and a large one takes two for its migration. */
+@Tag("slow")
 class FlywayTimeoutCustomizerTest {
 
     @Test

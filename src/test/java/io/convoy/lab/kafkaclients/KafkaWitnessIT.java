@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("kafka")
+@Tag("release")
 class KafkaWitnessIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);

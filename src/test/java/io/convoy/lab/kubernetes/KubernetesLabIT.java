@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests behaviour of a real API server that a fake would not reproduce. */
 @Timeout(300)
 @Tag("kubernetes")
+@Tag("release")
 class KubernetesLabIT {
 
     private static final String NAMESPACE = "default";

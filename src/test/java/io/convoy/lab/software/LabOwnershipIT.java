@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("cassandra")
+@Tag("release")
 class LabOwnershipIT {
 
     private static final Path ROOT = Path.of("target", "lab-abandoned");

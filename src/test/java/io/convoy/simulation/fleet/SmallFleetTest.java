@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SmallFleetTest {
 
     @Test
+    @Tag("release")
     void aDozenClustersMoveAsForecast() throws IOException {
         FleetScenario scenario = select(
                 "payments-logs",

@@ -21,13 +21,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OnVirtualTime.class)
 class FixedSeedsTest {
 
-    /** The number of seeds for each strategy. */
-    private static final int SEEDS = 34;
+    /** The number of seeds of each strategy that every change must pass. */
+    private static final int SEEDS = 8;
+
+    private static final int SEEDS_OF_A_RELEASE = 34;
 
     @Test
     void theFirstSeedsHaveOnlyKnownFailures() {
+        assertOnlyKnownFailures(1, SEEDS);
+    }
+
+    @Test
+    @Tag("release")
+    void theNextSeedsHaveOnlyKnownFailures() {
+        assertOnlyKnownFailures(SEEDS + 1, SEEDS_OF_A_RELEASE - SEEDS);
+    }
+
+    private static void assertOnlyKnownFailures(int firstSeed, int moves) {
         assertThat(Strategy.listAll()).isNotEmpty().allSatisfy(strategy -> assertThat(
-                        new Search(strategy, false, System.out).run(1, SEEDS))
+                        new Search(strategy, false, System.out).run(firstSeed, moves))
                 .isEmpty());
     }
 

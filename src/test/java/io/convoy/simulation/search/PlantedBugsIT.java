@@ -6,6 +6,7 @@ import io.convoy.simulation.OnVirtualTime;
 import io.convoy.simulation.PlantedBug;
 import io.convoy.simulation.WrongResults;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -35,7 +36,7 @@ class PlantedBugsIT {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        Scenario witness = Scenario.parse(bug.readWitness());
+        Scenario witness = Scenario.parse(Files.readString(bug.findWitnessFile()));
         if (bug.secondGuard().isPresent()) {
             assertThat(bug.runWith(() -> Simulation.run(witness)).violation())
                     .as(bug.secondGuard().get())

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
  * names a host, so Convoy has nothing to resolve or connect to.
  */
 @Timeout(900)
+@Tag("release")
 class EstateIT {
 
     private static final Path DIRECTORY = Path.of("target", "estate").toAbsolutePath();

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
  * server. Every change is made in the console. The API is only read, to check the results.
  */
 @Timeout(900)
+@Tag("release")
 class FleetProgramIT {
 
     private static final Path DIRECTORY = Path.of("target", "fleet-program").toAbsolutePath();

@@ -122,18 +122,21 @@ class DatacenterMoveIT {
 
     @Test
     @Order(12)
+    @Tag("release")
     void aRebuildWaitsForAKilledTargetAndThenCompletes() {
         interruptedRebuilds.killATarget();
     }
 
     @Test
     @Order(13)
+    @Tag("release")
     void otherSourcesReplaceOneThatIsKilledInARebuild() {
         interruptedRebuilds.killASource();
     }
 
     @Test
     @Order(14)
+    @Tag("release")
     void anotherInstanceFollowsARunningRebuild() {
         interruptedRebuilds.handOverToAnotherInstance();
     }
@@ -146,6 +149,7 @@ class DatacenterMoveIT {
 
     @Test
     @Order(16)
+    @Tag("release")
     void aVerificationEndsWhileTablesAreCreatedAndDropped() {
         verifications.verifyBesideTemporaryTables();
     }

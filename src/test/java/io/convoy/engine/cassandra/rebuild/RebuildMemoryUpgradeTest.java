@@ -11,9 +11,11 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests an upgrade during runs whose step memory was stored as text, as it was up to schema version 35. */
+@Tag("slow")
 class RebuildMemoryUpgradeTest {
 
     private static final String RUN = "00000000-0000-0000-0000-000000000001";

@@ -19,11 +19,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Moves a cluster with {@code gate:point-of-no-return}, and polls the aftercare that this waiver allows. */
 @ExtendWith(OnVirtualTime.class)
+@Tag("slow")
 class UnattendedAftercareTest {
 
     private static final int SEED_WITH_SEED_UPDATES = 5;

@@ -7,9 +7,11 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Convoy is upgraded while two datacenters are compared, up to version 44 of the database. */
+@Tag("slow")
 class ComparisonUpgradeTest {
 
     private static final String UNDER_WAY = """

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class SharedTopicsTest {
     private final CutoverRig rig = new CutoverRig(Optional.of(""), "orders");
 
     @Test
+    @Tag("slow")
     void aFailedWriterIsNamedAndKeepsItsWayBackUntilTheRateRecovers() {
         moveWriters(() -> 20, () -> 10);
 

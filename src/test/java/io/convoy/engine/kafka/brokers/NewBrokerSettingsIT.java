@@ -68,6 +68,7 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
 @Tag("kafka")
+@Tag("release")
 class NewBrokerSettingsIT {
 
     private static final ClusterName CLUSTER = new ClusterName("legacy");

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real ZooKeeper servers without brokers are joined, forked and cleaned while ACLs protect another tenant's znodes. */
 @Timeout(300)
 @Tag("kafka")
+@Tag("release")
 class SecuredEnsembleIT {
 
     private static final ClusterName CLUSTER = new ClusterName("secured");

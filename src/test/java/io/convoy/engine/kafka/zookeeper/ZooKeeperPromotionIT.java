@@ -64,6 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
 @Tag("kafka")
+@Tag("release")
 class ZooKeeperPromotionIT {
 
     private static final FourLetterCommands COMMANDS = ZooKeeperAccess.ANONYMOUS.commands();

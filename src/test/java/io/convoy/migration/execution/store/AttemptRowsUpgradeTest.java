@@ -12,12 +12,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests an upgrade during runs whose attempts and differences were stored as text, as they were up to schema version
  * 37.
  */
+@Tag("slow")
 class AttemptRowsUpgradeTest {
 
     private static final String UNDER_WAY = """

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WaveCommitmentTest {
@@ -90,6 +91,7 @@ class WaveCommitmentTest {
     }
 
     @Test
+    @Tag("slow")
     void p80DatesAreMetAlthoughWaitingClustersDelayEachOther() {
         Function<Program, Scenario> toScenario = program -> Program2023.scenario(program, RandomnessModel.DEFAULT);
         Scenario scenario = toScenario.apply(Program2023.program());
