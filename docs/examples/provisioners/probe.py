@@ -1,14 +1,16 @@
 #!/usr/bin/env python3
 """Answers the verb `probe` of Convoy's provisioner protocol.
 
-usage: probe.py < request.json
+usage: probe.py [BACKEND] < request.json
 
-It runs itself over ssh on the machines, which need Python 3. PROVISION_SSH replaces the ssh command.
+It runs itself over ssh on the machines, which need Python 3. It logs in as the backend's site file says, unless
+PROVISION_SSH replaces the ssh command.
 Only a new machine gets a temporary listener and test data. A running server sees one connection without data.
 """
 
 import json
 import os
+import re
 import shlex
 import socket
 import subprocess
@@ -72,8 +74,24 @@ def connect(host: str, port: int, seconds: float) -> dict:
         return {"problem": "losesLargePacketsFrom"}
 
 
+def read_ssh_options(host: str) -> list:
+    here = Path(__file__).resolve().parent
+    if sys.argv[1:] == ["ansible"]:
+        pattern = r"""^(ansible_\w+): *["']?(.*?)["']? *(?: #.*)?$"""
+        site = dict(re.findall(pattern, (here / "ansible/site.yml").read_text(), re.MULTILINE))
+        flags = {"ansible_user": "-l", "ansible_port": "-p", "ansible_ssh_private_key_file": "-i"}
+        options = [word for key, flag in flags.items() if key in site for word in (flag, site[key])]
+        return options + shlex.split(site.get("ansible_ssh_common_args", ""))
+    script = (
+        """address=$2 software=; source "$1" >&2; for word in "${ssh_options[@]}"; do printf '%s\\0' "$word"; done"""
+    )
+    output = subprocess.check_output(["bash", "-c", script, "bash", here / "shell/site.sh", host], text=True)
+    return output.split("\0")[:-1]
+
+
 def remote(host: str, *arguments: object) -> list:
-    ssh = shlex.split(os.environ.get("PROVISION_SSH", f"ssh -o BatchMode=yes -o ConnectTimeout={TIMEOUT_SECONDS}"))
+    ssh = shlex.split(os.environ.get("PROVISION_SSH", ""))
+    ssh = ssh or ["ssh", "-o", "BatchMode=yes", "-o", f"ConnectTimeout={TIMEOUT_SECONDS}", *read_ssh_options(host)]
     return [*ssh, "--", host, shlex.join(["python3", "-c", Path(__file__).read_text(), *map(str, arguments)])]
 
 

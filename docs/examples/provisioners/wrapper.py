@@ -204,7 +204,7 @@ def await_ports(node, verb):
 
 def main():
     if sys.argv[2:] == ["probe"]:
-        os.execv(sys.executable, [sys.executable, HERE / "probe.py"])
+        os.execv(sys.executable, [sys.executable, HERE / "probe.py", sys.argv[1]])
     if len(sys.argv) != 3 or sys.argv[2] not in ("look", "provide", "stop", "retire", "seeds"):
         sys.exit("usage: wrapper.py BACKEND look|provide|stop|retire|seeds < order.json")
     backend = HERE / sys.argv[1] / "run"

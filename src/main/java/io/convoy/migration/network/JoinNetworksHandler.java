@@ -64,7 +64,10 @@ final class JoinNetworksHandler implements StepHandler<JoinNetworks, JoinNetwork
         LinkProber.Result result = prober.get().probe(request);
         Optional<Outcome> objection = describeProblem(request, result)
                 .flatMap(problem -> StepObjections.raise(
-                        RunCode.PORT_UNREACHABLE,
+                        result.unreachableFrom().isEmpty()
+                                        && result.losesLargePacketsFrom().isEmpty()
+                                ? RunCode.CHECK_FAILED
+                                : RunCode.PORT_UNREACHABLE,
                         context,
                         problem,
                         List.of(StepObjection.waivable(
