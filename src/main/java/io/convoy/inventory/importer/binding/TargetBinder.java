@@ -71,8 +71,8 @@ final class TargetBinder {
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
     private static final List<String> KEYSPACE_KEYS = List.of("name", "replicas", "compare", "first");
     private static final List<String> WAIVER_KEYS = List.of("name", "reason");
-    private static final Pattern WAIVED_NAME =
-            Pattern.compile("(client|group|table|transactions):.+|gate:(confirm-new-brokers|point-of-no-return)");
+    private static final Pattern WAIVED_NAME = Pattern.compile(
+            "(client|group|table|deleted-rows|transactions):.+|gate:(confirm-new-brokers|point-of-no-return)");
     private static final List<String> CUTOVER_KEYS = List.of("webhook", "secret");
 
     /**
@@ -223,7 +223,7 @@ final class TargetBinder {
         if (!WAIVED_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     Quoted.of(name)
-                            + " cannot be waived: write client:NAME, group:NAME, table:KEYSPACE.TABLE, transactions:KEYSPACE, gate:confirm-new-brokers or gate:point-of-no-return");
+                            + " cannot be waived: write client:NAME, group:NAME, table:KEYSPACE.TABLE, deleted-rows:KEYSPACE.TABLE, transactions:KEYSPACE, gate:confirm-new-brokers or gate:point-of-no-return");
         }
         if (waivedNames.contains(name)) {
             throw new IllegalArgumentException(Quoted.of(name) + " is waived twice: remove one");
