@@ -75,9 +75,26 @@ record OrderedSwitchSteps(TwoClusterMigration migration, Optional<String> prefix
         List<StepDraft> steps =
                 new ArrayList<>(findOrderedTopics().map(this::stopAndStart).orElse(List.of()));
         if (!ordersAllTopics()) {
-            steps.add(rollingSwitch);
+            steps.add(findOrderedTopics()
+                    .filter(topics -> prefix.isEmpty())
+                    .map(topics -> excludeFromUndo(rollingSwitch, topics))
+                    .orElse(rollingSwitch));
         }
         return steps;
+    }
+
+    /** The producers of ordered topics go back later, when they have stopped and their records have been read. */
+    private StepDraft excludeFromUndo(StepDraft rollingSwitch, TopicSelection ordered) {
+        String source = migration.source();
+        String target = migration.destination();
+        String producers = "producers of all but " + ordered.describe();
+        return rollingSwitch.undoneBy(
+                new TwoClusterSteps(migration)
+                        .askProducers(
+                                "move " + producers + " from " + target + " to " + source,
+                                "Do the " + producers + " write to " + source + " only? Leave the others in " + target
+                                        + " until they are asked to stop."),
+                "The " + producers + " write to " + source + " again; consumers still read both.");
     }
 
     private List<StepDraft> stopAndStart(TopicSelection topics) {

@@ -52,7 +52,8 @@ final class Owners {
     void followGate(Position position, String request) {
         RecordCluster source = estate.source;
         RecordCluster destination = estate.destination;
-        Predicate<String> topics = topic -> !request.contains("compacted") || topic.equals(Estate.PROFILES);
+        Predicate<String> topics = topic -> !request.contains("compacted")
+                || topic.equals(Estate.PROFILES) != request.contains("all but compacted");
         String name = (position.direction() == RunState.Direction.BACK ? "undo-" : "")
                 + position.plan().steps().get(position.step()).id().word();
         Optional<GateBriefing> briefing = GateBriefing.find(
