@@ -257,6 +257,10 @@ public record MirrorSettings(TwoClusterMigration migration) {
         // Copy only committed records. Records of aborted transactions would be visible to consumers in the destination
         // if they were copied.
         properties.put(consumerPrefix + "isolation.level", "read_committed");
+        // Otherwise a consumer's next request for metadata would create a deleted topic again.
+        for (String alias : List.of(migration.nodes().mirrorAlias(), migration.destination())) {
+            properties.put(alias + ".consumer.allow.auto.create.topics", "false");
+        }
         // Let the operating system size the buffer. The default of 64 KiB allows only 1.3 MB/s at a round trip of 50
         // ms.
         properties.put(consumerPrefix + "receive.buffer.bytes", "-1");

@@ -103,6 +103,12 @@ record GateScenarios(KafkaRig rig, ChangePlan plan) {
         side("dc_from")
                 .withAdmin((admin, awaiter) -> awaiter.await(
                         admin.deleteTopics(List.of(recreatedTopic)).all(), "deleting a topic"));
+        // The source creates topics on demand, and MirrorMaker's consumer asks for this one at once.
+        await("the lasting absence of the deleted topic")
+                .during(Duration.ofSeconds(5))
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> side("dc_from").listTopics().stream()
+                        .noneMatch(topic -> topic.name().equals(recreatedTopic)));
         KafkaClusterPair.createTopic(recreatedTopic, 1, Map.of());
         for (int count = 0; count < 3; count++) {
             DeletionScenarios.produceRecord(recreatedTopic);

@@ -42,6 +42,7 @@ import io.convoy.migration.plan.model.TwoClusterStep.TranslateGroups;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,7 +99,10 @@ class MirrorMakerIT {
 
     @BeforeAll
     static void startTheSourceAndItsClients() throws Exception {
-        KafkaClusterPair.startSource(KafkaClusterPair.AUTHORIZER);
+        Map<String, String> settings = new HashMap<>(KafkaClusterPair.AUTHORIZER);
+        // This is Kafka's default, which the lab switches off.
+        settings.put("auto.create.topics.enable", "true");
+        KafkaClusterPair.startSource(settings);
         KafkaClusterPair.createTopic(PairWitness.TOPIC, 3, Map.of());
         KafkaClusterPair.createTopic("paid", 1, Map.of());
         sendInTransactions("paid", 40);
