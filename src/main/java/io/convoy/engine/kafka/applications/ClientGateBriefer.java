@@ -30,9 +30,7 @@ public final class ClientGateBriefer implements StepPrecondition {
             // A rollback has no route, and must not show the destination's settings.
             new GateBriefing(ClientRoute.find(position)
                             .map(route -> describe(
-                                    context.cluster(),
-                                    route.prefix().isPresent(),
-                                    !CommonCutover.haveConsumersMoved(position)))
+                                    context, route.prefix().isPresent(), !CommonCutover.haveConsumersMoved(position)))
                             .orElse(List.of()))
                     .saveTo(context.notes(), context.step().word());
         }
@@ -46,11 +44,12 @@ public final class ClientGateBriefer implements StepPrecondition {
         return Optional.empty();
     }
 
-    private static List<String> describe(Cluster cluster, boolean isMirrored, boolean asksReaders) {
+    private static List<String> describe(StepContext context, boolean isMirrored, boolean asksReaders) {
+        Cluster cluster = context.cluster();
         DestinationSettings settings = DestinationSettings.of(cluster);
         List<String> lines = new ArrayList<>(List.of(
                 "Each client's settings in " + settings.datacenter() + " are "
-                        + settings.formatProperties(isMirrored, asksReaders)
+                        + settings.formatProperties(isMirrored, asksReaders, StandaloneGroups.load(context.notes()))
                         + " (unless it has a listener of its own).",
                 settings.describeTest()));
         ExistingTarget.of(cluster).ifPresent(target -> target.principals()

@@ -15,13 +15,16 @@ record DestinationSettings(String datacenter, KafkaConnection connection) {
     }
 
     /** In a drain-out, the reset covers a topic that appears while its group runs, because Kafka then refuses start offsets. */
-    String formatProperties(boolean isMirrored, boolean isReader) {
+    String formatProperties(boolean isMirrored, boolean isReader, StandaloneGroups standaloneGroups) {
         List<String> settings = new ArrayList<>(List.of(
                 "bootstrap.servers=" + connection.bootstrap(),
                 "security.protocol=" + connection.security().protocol()));
         connection.security().mechanism().ifPresent(mechanism -> settings.add("sasl.mechanism=" + mechanism));
-        if (isReader) {
-            settings.add(isMirrored ? "isolation.level=read_committed" : "auto.offset.reset=earliest");
+        if (isReader && isMirrored) {
+            settings.add("isolation.level=read_committed");
+        }
+        if (isReader && (!isMirrored || standaloneGroups.describeTask().isPresent())) {
+            settings.add("auto.offset.reset=earliest");
         }
         return String.join(" ", settings);
     }

@@ -108,7 +108,8 @@ final class OwnerInstructions {
                 + DestinationSettings.of(checks.poll().context().cluster())
                         .formatProperties(
                                 checks.poll().isMirrored(),
-                                !checks.application().reads().isEmpty())
+                                !checks.application().reads().isEmpty(),
+                                StandaloneGroups.of(checks))
                 + " (unless it has a listener of its own)." + describeLogins(checks);
     }
 

@@ -60,6 +60,6 @@ public final class ExistingClusterCheck implements StepPreparation {
         return position.completedSteps(MakeTopics.class)
                 .reduce((earlier, later) -> later)
                 .filter(latest -> step instanceof MirrorTopics)
-                .flatMap(latest -> new TenantTopicAligner(connections, latest, context).followSource());
+                .flatMap(latest -> new TenantTopicAligner(connections, latest, context).followSourceDuringCopy());
     }
 }

@@ -16,7 +16,7 @@ final class StrategyAdvice {
 
     private static final Map<String, String> COST_BY_STRATEGY = Map.of(
             SharedClusterPlanBuilder.STRATEGY,
-            "Every partition is copied, both sides must run the same version, and clients need both networks during"
+            "Every partition is copied, the new brokers must not be older than the old ones, and clients need both networks during"
                     + " the move.",
             DrainOutPlanBuilder.STRATEGY,
             "The order of records across the switch unless producers stop, the offsets, and all records in the source once they have been read.",

@@ -48,7 +48,8 @@ enum RecordRefusal {
                 Optional.of(copy)
                         .filter(topic -> topic.isCompacted() && !record.hasKey())
                         .map(topic -> describeTemporary(
-                                "retention.ms=-1, retention.bytes=-1 and cleanup.policy=delete", topic));
+                                        "retention.ms=-1, retention.bytes=-1 and cleanup.policy=delete", topic)
+                                + " Convoy asks you to change them back before clients move.");
         };
     }
 

@@ -56,6 +56,8 @@ public final class TenantTopicAligner {
     private final List<StepObjection> objections = new ArrayList<>();
     private OwnedTopics owned;
 
+    private boolean isCopying;
+
     public TenantTopicAligner(KafkaConnections connections, MakeTopics step, StepContext context) {
         this.step = step;
         this.context = context;
@@ -84,6 +86,15 @@ public final class TenantTopicAligner {
     /** Follows the source's changes after the step, in the settings that MirrorMaker would; empty if nothing is left to do. */
     public Optional<Outcome> followSource() {
         return align(Extent.BETWEEN_STEPS);
+    }
+
+    /**
+     * Like {@link #followSource}, but leaves a copy alone that is not compacted like its original. That is the remedy for records
+     * without keys, and the next client gate asks to reverse it, when the copy has caught up.
+     */
+    public Optional<Outcome> followSourceDuringCopy() {
+        isCopying = true;
+        return followSource();
     }
 
     private Optional<Outcome> align(Extent extent) {
@@ -227,7 +238,17 @@ public final class TenantTopicAligner {
                         actual,
                         Integer.MAX_VALUE);
         TopicDiff diff = alignment.diff();
-        objections.addAll(alignment.objections());
+        Set<String> postponed = actual.stream()
+                .filter(copy -> isCopying && !copy.isCompacted())
+                .map(copy -> "retention:" + copy.name())
+                .collect(Collectors.toSet());
+        postponed.retainAll(desired.stream()
+                .filter(TopicDefinition::isCompacted)
+                .map(topic -> "retention:" + topic.name())
+                .collect(Collectors.toSet()));
+        alignment.objections().stream()
+                .filter(objection -> !postponed.contains(objection.name()))
+                .forEach(objections::add);
         diff.conflicts()
                 .forEach(conflict -> objections.add(StepObjection.waivable(
                         "topic-settings", conflict.substring(0, conflict.indexOf(' ')), conflict)));

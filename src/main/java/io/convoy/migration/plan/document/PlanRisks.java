@@ -22,6 +22,7 @@ public final class PlanRisks {
         DATA(
                 "Data",
                 "client libraries",
+                "own checkpoints",
                 "compacted topics",
                 "topics that stay",
                 "clients",
