@@ -195,6 +195,15 @@ final class ReaperClient {
                 .map(RepairRun::parse);
     }
 
+    /** Replaces the run if it is still paused, and returns what was done. See {@link RepairReplacement#replace}. */
+    Optional<String> replacePausedRepair(ReaperJob job, Predicate<String> isInRing) {
+        return findPausedJob(job).map(run -> new RepairReplacement(this, http).replace(run, isInRing));
+    }
+
+    private Optional<JsonNode> findPausedJob(ReaperJob job) {
+        return findJob(job).filter(run -> run.path("state").asText().equals("PAUSED"));
+    }
+
     void abortRepair(ReaperJob job) {
         setJobState(job, "ABORTED", Set.of());
     }
@@ -218,9 +227,7 @@ final class ReaperClient {
         UnreachableException failure = null;
         for (ReaperJob job : jobs) {
             try {
-                if (findJob(job)
-                        .filter(found -> found.path("state").asText().equals("PAUSED"))
-                        .isPresent()) {
+                if (findPausedJob(job).isPresent()) {
                     resumeJob(job);
                     resumedCount++;
                 }

@@ -2,21 +2,27 @@ package io.convoy.engine.cassandra.reaper;
 
 import io.convoy.common.base.RunId;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
+import io.convoy.engine.cassandra.connection.UnreachableClusterException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.leases.Lease;
 import io.convoy.engine.cassandra.leases.LeaseRestorer;
 import io.convoy.engine.cassandra.leases.Leases;
+import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * Pauses and resumes Reaper's schedules and repair runs. Each job is recorded in the database (as a lease) before it is
@@ -38,11 +44,21 @@ class ReaperPauseLeases extends LeaseRestorer {
      */
     private static final String RUN_SEPARATOR = " for run ";
 
+    private static final Logger LOG = Logger.getLogger(ReaperPauseLeases.class);
+
     private final CassandraConnections connections;
 
+    private final Function<Cluster, Ring> rings;
+
+    @Inject
     ReaperPauseLeases(Leases leases, CassandraConnections connections) {
+        this(leases, connections, cluster -> Ring.of(connections.forCluster(cluster)));
+    }
+
+    ReaperPauseLeases(Leases leases, CassandraConnections connections, Function<Cluster, Ring> rings) {
         super(leases, "the paused repairs");
         this.connections = connections;
+        this.rings = rings;
     }
 
     /** Connects to the cluster's current Reaper. The result is empty if the inventory names none. */
@@ -73,9 +89,11 @@ class ReaperPauseLeases extends LeaseRestorer {
     /**
      * Pauses all active Reaper schedules and running repairs of the cluster, and returns their number. Each job is
      * first recorded as a {@code Lease}, the record of a temporary change, so that it can be resumed. The lease's
-     * {@code setting} identifies the job; its {@code originalValue}, "at work", is only a description.
+     * {@code setting} identifies the job; its {@code originalValue} is the fingerprint of the ring, except in
+     * the leases of releases up to 0.5.0.
      */
     int pauseActiveJobs(Cluster cluster, RunId run, ReaperClient reaper, String reaperClusterName) {
+        String ring = rings.apply(cluster).fingerprint();
         List<ReaperClient.ReaperJob> activeJobs = reaper.listActiveJobs(reaperClusterName);
         List<Lease> heldLeases = selectOwnLeases(leases.listLeases(cluster.name()));
         // Also record for this migration run the Reaper jobs that another run has already paused, so that they stay
@@ -87,17 +105,28 @@ class ReaperPauseLeases extends LeaseRestorer {
                         .filter(job -> heldLeases.stream()
                                 .noneMatch(lease ->
                                         lease.run().equals(run) && jobOf(lease).equals(job)))
-                        .map(job -> new Lease(run, LEASE_LOCATION, job + RUN_SEPARATOR + run, "at work"))
+                        .map(job -> new Lease(
+                                run,
+                                LEASE_LOCATION,
+                                job + RUN_SEPARATOR + run,
+                                heldLeases.stream()
+                                        .filter(lease -> jobOf(lease).equals(job))
+                                        .map(Lease::originalValue)
+                                        .findFirst()
+                                        .orElse(ring)))
                         .toList());
         activeJobs.forEach(reaper::pauseJob);
         return activeJobs.size();
     }
 
     /**
-     * Releases a migration run's leases on Reaper jobs, and resumes the jobs that no other run has also paused. Returns
-     * the number of resumed jobs.
+     * Releases a migration run's leases on Reaper jobs, and resumes the jobs that no other run has also paused. A
+     * repair run whose ring has changed is replaced instead.
+     *
+     * @param report gets a sentence for each replaced run
+     * @return the number of resumed jobs
      */
-    int resumePausedJobs(Cluster cluster, RunId run, ReaperClient reaper) {
+    int resumePausedJobs(Cluster cluster, RunId run, ReaperClient reaper, Consumer<String> report) {
         Map<Boolean, List<Lease>> leasesByOwnership = selectOwnLeases(leases.listLeases(cluster.name())).stream()
                 .collect(Collectors.partitioningBy(lease -> lease.run().equals(run)));
         List<ReaperClient.ReaperJob> stillPaused = leasesByOwnership.getOrDefault(false, List.of()).stream()
@@ -111,9 +140,39 @@ class ReaperPauseLeases extends LeaseRestorer {
                 leasesToResume.put(jobOf(lease), lease);
             }
         }
-        return reaper.resumePausedJobs(
-                List.copyOf(leasesToResume.keySet()),
-                job -> leases.releaseLeases(cluster.name(), List.of(Objects.requireNonNull(leasesToResume.get(job)))));
+        Consumer<ReaperClient.ReaperJob> release =
+                job -> leases.releaseLeases(cluster.name(), List.of(Objects.requireNonNull(leasesToResume.get(job))));
+        try {
+            // A resumed schedule could start its own run first, beside which Reaper starts no other.
+            replaceOutdatedRepairs(cluster, reaper, leasesToResume, report);
+        } catch (UnreachableException | UnreachableClusterException e) {
+            reaper.resumePausedJobs(
+                    leasesToResume.keySet().stream()
+                            .filter(job -> job.kind() == ReaperClient.JobKind.SCHEDULE)
+                            .toList(),
+                    release);
+            throw e;
+        }
+        return reaper.resumePausedJobs(List.copyOf(leasesToResume.keySet()), release);
+    }
+
+    private void replaceOutdatedRepairs(
+            Cluster cluster,
+            ReaperClient reaper,
+            Map<ReaperClient.ReaperJob, Lease> leasesByJob,
+            Consumer<String> report) {
+        leasesByJob.forEach((job, lease) -> {
+            if (job.kind() == ReaperClient.JobKind.REPAIR) {
+                Ring ring = rings.apply(cluster);
+                if (!ring.fingerprint().equals(lease.originalValue())) {
+                    reaper.replacePausedRepair(
+                                    job,
+                                    name -> ring.findPeer(name).isPresent()
+                                            || !ring.peersIn(name).isEmpty())
+                            .ifPresent(report);
+                }
+            }
+        });
     }
 
     private static ReaperClient.ReaperJob jobOf(Lease lease) {
@@ -136,14 +195,14 @@ class ReaperPauseLeases extends LeaseRestorer {
     public void restoreSettings(Cluster cluster, List<Lease> heldLeases) {
         for (RunId run : heldLeases.stream().map(Lease::run).distinct().toList()) {
             try {
-                connectToSourceReaper(cluster).ifPresent(reaper -> resumePausedJobs(cluster, run, reaper));
+                connectToSourceReaper(cluster).ifPresent(reaper -> resumePausedJobs(cluster, run, reaper, LOG::warn));
             } catch (UnreachableException unreachable) {
                 ReaperClient target = connectToTargetReaper(cluster).orElseThrow(() -> unreachable);
                 // A Reaper with its own storage knows none of the jobs, which must not count as their deletion.
                 if (heldLeases.stream().map(ReaperPauseLeases::jobOf).noneMatch(target::hasJob)) {
                     throw unreachable;
                 }
-                resumePausedJobs(cluster, run, target);
+                resumePausedJobs(cluster, run, target, LOG::warn);
             }
         }
     }

@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
@@ -75,9 +76,14 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
                         liveNodes,
                         ring.addresses(),
                         ReaperSeeds.jmxPortOf(context.cluster(), context.direction()));
+        List<String> replacements = new ArrayList<>();
         // The schedules do not wait for the operator to correct the seeds.
-        int resumedCount = reaperLeases.resumePausedJobs(context.cluster(), context.run(), reaper.get());
+        int resumedCount =
+                reaperLeases.resumePausedJobs(context.cluster(), context.run(), reaper.get(), replacements::add);
         if (!(seeds instanceof Outcome.Done seedsDone)) {
+            // The poll that completes the step will not know of them.
+            replacements.forEach(
+                    text -> new Incident(context.now(), Optional.of(context.now()), text).saveTo(context.notes()));
             return seeds;
         }
         List<String> evidence = new ArrayList<>(reaper.get()
@@ -85,6 +91,7 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
                         reaperClusterName.get(),
                         datacenter -> !ring.peersIn(datacenter).isEmpty(),
                         ring.addresses()::contains));
+        evidence.addAll(replacements);
         evidence.addAll(seedsDone.evidence());
         evidence.add(Plurals.format(resumedCount, "schedule or repair goes on", "schedules and repairs go on"));
         evidence.add("Reaper lists "

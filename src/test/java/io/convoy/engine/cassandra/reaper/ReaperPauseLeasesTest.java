@@ -27,6 +27,7 @@ import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.plan.model.CassandraStep;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +37,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReaperPauseLeasesTest {
 
     private static final RunId RUN = new RunId(new UUID(1, 2));
 
     private final InMemoryLeases leases = new InMemoryLeases();
+    private final List<String> reports = new ArrayList<>();
+    private Ring ring = new Ring("My_Shop", "", List.of(), "old nodes");
     private ScriptedReaper server;
 
     @BeforeEach
@@ -62,7 +66,7 @@ class ReaperPauseLeasesTest {
     void onlyActiveRepairsArePausedAndResumed() {
         Cluster cluster = cluster("env:REAPER");
         try (CassandraRig rig = rig(cluster)) {
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
             ReaperClient reaper = paused.connectToSourceReaper(cluster).orElseThrow();
             String name = reaper.findClusterName("My_Shop").orElseThrow();
 
@@ -82,11 +86,60 @@ class ReaperPauseLeasesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"another ring", "at work"})
+    void aRunOfAnotherOrUnknownRingIsReplacedOnceDespiteALostAnswer(String leasedRing) {
+        Cluster cluster = cluster("env:REAPER");
+        server.run("r1")
+                .put("state", "PAUSED")
+                .put("intensity", 0.5)
+                .put("owner", "ann & co")
+                .putArray("column_families")
+                .add("orders");
+        leases.acquireLeases(
+                cluster.name(),
+                List.of(
+                        new Lease(RUN, "reaper", "repair/r1", leasedRing),
+                        new Lease(RUN, "reaper", "schedule/s2", leasedRing)));
+        try (CassandraRig rig = rig(cluster)) {
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
+            server.losesAnswers = true;
+            assertThatThrownBy(() -> paused.resumePausedJobs(cluster, RUN, server.connect(), reports::add))
+                    .hasMessageContaining("504");
+            assertThat(server.scheduleStates()).containsEntry("s2", "ACTIVE");
+
+            paused.resumePausedJobs(cluster, RUN, server.connect(), reports::add);
+
+            assertThat(server.runStates()).isEqualTo(Map.of("r1", "ABORTED", "r2", "DONE", "2", "RUNNING"));
+            assertThat(server.lastRunRequest)
+                    .containsAllEntriesOf(
+                            Map.of("keyspace", "shop", "tables", "orders", "intensity", "0.5", "owner", "ann & co"));
+            assertThat(reports).singleElement().asString().contains("r1", "new run 2");
+            assertThat(leases.listLeases(cluster.name())).isEmpty();
+        }
+    }
+
+    @Test
+    void aRunOfADatacenterThatHasLeftIsAbortedWithAWarning() {
+        Cluster cluster = cluster("env:REAPER");
+        server.run("r1").putArray("datacenters").add("dc_old");
+        try (CassandraRig rig = rig(cluster)) {
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
+            paused.pauseActiveJobs(cluster, RUN, server.connect(), "my_shop");
+            ring = new Ring("My_Shop", "", List.of(), "new nodes");
+
+            paused.resumePausedJobs(cluster, RUN, server.connect(), reports::add);
+
+            assertThat(server.runStates()).isEqualTo(Map.of("r1", "ABORTED", "r2", "DONE"));
+            assertThat(reports).singleElement().asString().startsWith("Warning");
+        }
+    }
+
     @Test
     void theNewReaperResumesRepairsWhenTheOldOneIsUnreachable() {
         Cluster before = cluster("env:REAPER");
         try (CassandraRig rig = rig(before)) {
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
             ReaperClient old = paused.connectToSourceReaper(before).orElseThrow();
             paused.pauseActiveJobs(
                     before, RUN, old, old.findClusterName("My_Shop").orElseThrow());
@@ -114,7 +167,7 @@ class ReaperPauseLeasesTest {
         Cluster cluster = cluster("env:REAPER");
         RunId laterRun = new RunId(new UUID(1, 3));
         try (CassandraRig rig = rig(cluster)) {
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
             ReaperClient reaper = paused.connectToSourceReaper(cluster).orElseThrow();
             leases.acquireLeases(cluster.name(), List.of(new Lease(RUN, "reaper", "schedule/s2", "at work")));
             List<Lease> abandonedLeases = leases.listLeases(cluster.name());
@@ -123,7 +176,8 @@ class ReaperPauseLeasesTest {
             paused.restoreSettings(cluster, abandonedLeases);
             assertThat(server.scheduleStates()).isEqualTo(Map.of("s1", "PAUSED", "s2", "PAUSED"));
 
-            assertThat(paused.resumePausedJobs(cluster, laterRun, reaper)).isEqualTo(3);
+            assertThat(paused.resumePausedJobs(cluster, laterRun, reaper, reports::add))
+                    .isEqualTo(3);
             assertThat(server.scheduleStates()).isEqualTo(Map.of("s1", "ACTIVE", "s2", "ACTIVE"));
             assertThat(leases.listLeases(cluster.name())).isEmpty();
         }
@@ -145,7 +199,7 @@ class ReaperPauseLeasesTest {
         KubernetesAccess newSide = new KubernetesAccess(
                 Optional.empty(), Optional.empty(), "orders", "orders", Optional.empty(), false, Map.of(), Map.of());
         try (CassandraRig rig = rig(cluster)) {
-            ReaperClient reaper = new ReaperPauseLeases(leases, rig.connections())
+            ReaperClient reaper = new ReaperPauseLeases(leases, rig.connections(), any -> ring)
                     .connectToSourceReaper(cluster)
                     .orElseThrow();
             List<String> newNodes = List.of("127.0.2.1");
@@ -165,7 +219,7 @@ class ReaperPauseLeasesTest {
         server.addRun("r3", "RUNNING");
         server.addRun("r4", "RUNNING");
         try (CassandraRig rig = rig(cluster)) {
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
             paused.pauseActiveJobs(cluster, RUN, server.connect(), "my_shop");
             server.schedules.remove("s1");
             server.run("r1").put("state", "ABORTED");
@@ -181,7 +235,8 @@ class ReaperPauseLeasesTest {
                     .contains("repair/r3");
 
             server.run("r5").put("state", "DONE");
-            assertThat(paused.resumePausedJobs(cluster, RUN, server.connect())).isEqualTo(1);
+            assertThat(paused.resumePausedJobs(cluster, RUN, server.connect(), reports::add))
+                    .isEqualTo(1);
             assertThat(leases.listLeases(cluster.name())).isEmpty();
         }
     }
@@ -208,7 +263,7 @@ class ReaperPauseLeasesTest {
         try (CassandraRig rig = rig(cluster);
                 SimulatedConnections nodes = SimulatedRings.connectToSingleNode("127.0.1.1", "dc_new")) {
             server.clusterName = Ring.of(nodes.forCluster(cluster)).clusterName();
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
             paused.pauseActiveJobs(cluster, StepDriver.RUN, server.connect(), server.clusterName);
             ResumeRepairsHandler handler = new ResumeRepairsHandler(nodes, paused);
             CassandraStep.ResumeRepairs step = new CassandraStep.ResumeRepairs("dc_new");
@@ -238,7 +293,7 @@ class ReaperPauseLeasesTest {
     void aRefusedLoginNamesTheSettingToChange() {
         Cluster cluster = cluster("env:WRONG");
         try (CassandraRig rig = rig(cluster)) {
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
 
             assertThatThrownBy(() -> paused.connectToSourceReaper(cluster))
                     .isInstanceOf(UnreachableException.class)
@@ -253,7 +308,7 @@ class ReaperPauseLeasesTest {
         try (CassandraRig rig = rig(cluster);
                 SimulatedConnections nodes = SimulatedRings.connectToSingleNode("127.0.1.1", datacenter)) {
             server.clusterName = Ring.of(nodes.forCluster(cluster)).clusterName();
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections(), any -> ring);
             paused.pauseActiveJobs(cluster, StepDriver.RUN, server.connect(), server.clusterName);
             Waiver.save(
                     rig.notes(),

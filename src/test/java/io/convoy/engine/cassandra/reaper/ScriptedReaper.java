@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.model.Login;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,8 @@ final class ScriptedReaper implements AutoCloseable {
     volatile String token = "head.body.first";
     volatile String clusterName = "my_shop";
     volatile boolean losesAnswers;
+
+    volatile Map<String, String> lastRunRequest = Map.of();
     volatile boolean isVersion2;
     volatile boolean storesJmxLogin;
     volatile boolean reachesSeeds = true;
@@ -125,10 +128,10 @@ final class ScriptedReaper implements AutoCloseable {
         if (!("Bearer " + token).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
             return new Answer(401, "");
         }
-        Map<String, String> query = Stream.ofNullable(exchange.getRequestURI().getQuery())
+        Map<String, String> query = Stream.ofNullable(exchange.getRequestURI().getRawQuery())
                 .flatMap(text -> Stream.of(text.split("&", -1)))
                 .map(pair -> pair.split("=", 2))
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+                .collect(Collectors.toMap(pair -> pair[0], pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8)));
         return switch (exchange.getRequestMethod() + " " + path[1]) {
             case "GET cluster" ->
                 path.length == 2 ? new Answer(200, List.of(clusterName, "orders-1-1", "orders-11")) : readSeeds();
@@ -187,6 +190,7 @@ final class ScriptedReaper implements AutoCloseable {
     }
 
     private Answer createRun(Map<String, String> query) {
+        lastRunRequest = query;
         List<String> tables = List.of(query.getOrDefault("tables", "orders").split(",", -1));
         if (!listTables().containsAll(tables)) {
             return new Answer(404, "unknown table");
