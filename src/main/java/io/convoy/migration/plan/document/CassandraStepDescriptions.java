@@ -309,7 +309,7 @@ final class CassandraStepDescriptions {
                             "The source nodes send all their data once, limited by Cassandra's stream throughput. Expect a few"
                                     + " percent more latency where disks are already busy."),
                     new ResidualRisk(
-                            "Rows that were never on a quorum of the source. If clients write at ONE or ANY, repair the source"
+                            "Rows that were never on a quorum of the source. If clients write at LOCAL_ONE, ONE or ANY, repair the source"
                                     + " first.")),
             new StepDescription<>(
                     VerifyDatacenter.class,

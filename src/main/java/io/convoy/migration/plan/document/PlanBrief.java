@@ -2,6 +2,7 @@ package io.convoy.migration.plan.document;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.FollowUpPlans;
@@ -164,9 +165,14 @@ public final class PlanBrief {
                 .map(last -> " A rollback then takes about "
                         + DurationText.format(last.workTime().plus(last.operatorWait())) + ".")
                 .orElse("");
+        boolean isWaived = plan.findings().stream()
+                .anyMatch(finding -> finding.subject().equals("waiver " + MigrationTarget.POINT_OF_NO_RETURN_WAIVER));
         return plan.pointOfNoReturn()
-                        .map(id -> "Until a person confirms " + id + ", after about "
-                                + DurationText.format(phases.expectedBefore(id)) + ".")
+                        .map(id -> (isWaived
+                                        ? "Until " + id
+                                                + ", which the approval confirms and no person is asked about unless Convoy has a doubt"
+                                        : "Until a person confirms " + id)
+                                + ", after about " + DurationText.format(phases.expectedBefore(id)) + ".")
                         .orElse("Until the last step ends.")
                 + rollback;
     }

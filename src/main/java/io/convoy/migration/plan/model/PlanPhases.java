@@ -41,30 +41,24 @@ public record PlanPhases(List<Phase> all) {
         /**
          * Returns the estimate for a rollback that starts one phase later, and so must undo {@code nextPhase} as well.
          */
-        private RollbackEstimate including(Phase nextPhase) {
+        private RollbackEstimate including(Phase nextPhase, UndoTimes times) {
             return new RollbackEstimate(
                     nextPhase,
-                    workTime.plus(estimateUndo(nextPhase, false)),
-                    operatorWait.plus(estimateUndo(nextPhase, true)));
+                    workTime.plus(estimateUndo(nextPhase, false, times)),
+                    operatorWait.plus(estimateUndo(nextPhase, true, times)));
         }
 
-        /**
-         * Estimates the time to undo a phase. It assumes that undoing a step takes as long as applying it, which has
-         * not been measured.
-         */
-        private static Duration estimateUndo(Phase phase, boolean byOperator) {
+        private static Duration estimateUndo(Phase phase, boolean byOperator, UndoTimes times) {
             return phase.steps().stream()
-                    .filter(step -> step.undo()
-                            .step()
-                            .filter(undo -> undo.waitsForOperator() == byOperator)
-                            .isPresent())
-                    .map(PlannedStep::expected)
+                    .map(step -> times.estimate(step, byOperator))
                     .reduce(Duration.ZERO, Duration::plus);
         }
     }
 
     /** Returns a rollback estimate for each phase before the point of no return. */
     public List<RollbackEstimate> estimateRollbacks() {
+        UndoTimes times = new UndoTimes(
+                all.stream().flatMap(phase -> phase.steps().stream()).toList());
         List<RollbackEstimate> rollbacks = new ArrayList<>();
         for (Phase phase : all) {
             if (phase.isPointOfNoReturn()) {
@@ -73,7 +67,7 @@ public record PlanPhases(List<Phase> all) {
             RollbackEstimate previous = rollbacks.isEmpty()
                     ? new RollbackEstimate(phase, Duration.ZERO, Duration.ZERO)
                     : rollbacks.get(rollbacks.size() - 1);
-            rollbacks.add(previous.including(phase));
+            rollbacks.add(previous.including(phase, times));
         }
         return rollbacks;
     }
