@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Something that can have kept a write from a replica.
@@ -16,6 +18,7 @@ import java.util.Comparator;
  * @param nodes how many nodes of the datacenter were away during that time
  * @param racks the number of the datacenter's racks if those nodes share one, and otherwise 1
  * @param wasIdle whether the node had neither clients that write nor hints
+ * @param firstAt the time of the earliest event that this one has superseded
  */
 public record LossEvent(
         Cause cause,
@@ -25,7 +28,20 @@ public record LossEvent(
         Duration outage,
         int nodes,
         int racks,
-        boolean wasIdle) {
+        boolean wasIdle,
+        Optional<Instant> firstAt) {
+
+    public LossEvent(
+            Cause cause,
+            String datacenter,
+            String subject,
+            Instant at,
+            Duration outage,
+            int nodes,
+            int racks,
+            boolean wasIdle) {
+        this(cause, datacenter, subject, at, outage, nodes, racks, wasIdle, Optional.empty());
+    }
 
     /** Cassandra's default. A node that is down for longer gets no more hints. */
     static final Duration HINT_WINDOW = Duration.ofHours(3);
@@ -102,6 +118,27 @@ public record LossEvent(
     /** Cassandra puts several replicas into one rack only if it has too few racks. */
     private int countFailedReplicas(int replicas) {
         return Math.min(nodes, Math.max(1, replicas - racks + 1));
+    }
+
+    /** Returns the earliest time at which a replica can have missed a write because of this event, or one that it has superseded. */
+    public Instant findEarliestLoss() {
+        return firstAt.orElse(at).minus(outage);
+    }
+
+    LossEvent superseding(List<LossEvent> earlier) {
+        return new LossEvent(
+                cause,
+                datacenter,
+                subject,
+                at,
+                outage,
+                nodes,
+                racks,
+                wasIdle,
+                earlier.stream()
+                        .filter(event -> event.isSupersededBy(this))
+                        .map(event -> event.firstAt.orElse(event.at))
+                        .min(Comparator.naturalOrder()));
     }
 
     boolean isSupersededBy(LossEvent later) {

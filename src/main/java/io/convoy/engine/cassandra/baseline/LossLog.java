@@ -243,12 +243,13 @@ public record LossLog(
     private LossLog withEvents(List<LossEvent> added) {
         List<LossEvent> all = new ArrayList<>(events);
         for (LossEvent event : added) {
+            LossEvent merged = event.superseding(all);
             // What a node has missed is gone with its disk.
             all.removeIf(earlier -> earlier.isSupersededBy(event)
                     || (event.cause() == Cause.LOST_STORAGE
                             && earlier.subject().equals(event.subject())
                             && !earlier.outage().isZero()));
-            all.add(event);
+            all.add(merged);
         }
         return new LossLog(since, at, nodes, writtenAt, copiedAt, all);
     }

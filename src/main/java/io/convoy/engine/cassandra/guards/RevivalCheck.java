@@ -3,6 +3,8 @@ package io.convoy.engine.cassandra.guards;
 import io.convoy.engine.cassandra.baseline.FinishedCopies;
 import io.convoy.engine.cassandra.baseline.LossEvent;
 import io.convoy.engine.cassandra.baseline.LossLog;
+import io.convoy.engine.cassandra.baseline.Pass;
+import io.convoy.engine.cassandra.baseline.PassLog;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.rebuild.TableReset;
@@ -19,6 +21,8 @@ import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,14 +95,12 @@ record RevivalCheck(GuardClusterAccess clusterAccess, Ring ring, WriteFlow flow,
                         || (canUndoDeletions && event.datacenter().equals(flow.origin())))
                 .filter(event -> !event.outage().isZero())
                 .toList();
-        // The forward passes may have come too late for a short-lived tombstone that a restart has lost.
-        boolean mayHaveLostDeletion = context.direction() == Direction.BACK
-                && events.stream()
-                        .anyMatch(event -> event.cause() != LossEvent.Cause.OUTAGE
-                                && event.cause() != LossEvent.Cause.SAMPLE_DIFFERS);
+        Duration unrepairedFor = context.direction() == Direction.BACK
+                ? measureUnrepairedTime(keyspace, events, copyStart)
+                : Duration.ZERO;
         Map<String, Instant> resetAt = TableReset.listTimes(context.notes(), flow.destination());
         return keyspace.tables().stream()
-                .filter(table -> (mayHaveLostDeletion && table.hasShortLivedHints())
+                .filter(table -> unrepairedFor.compareTo(Duration.ofSeconds(table.gcGraceSeconds())) > 0
                         || outages.stream()
                                 .anyMatch(event -> event.outlasts(table)
                                         && event.at()
@@ -106,6 +108,28 @@ record RevivalCheck(GuardClusterAccess clusterAccess, Ring ring, WriteFlow flow,
                                                         keyspace.name() + "." + table.name(), Instant.MIN))))
                 .map(Keyspace.Table::name)
                 .toList();
+    }
+
+    /** Returns the longest time for which a replica may have lacked a deletion: until a pass before the cutover, or else until now. */
+    private Duration measureUnrepairedTime(Keyspace keyspace, List<LossEvent> events, Instant copyStart) {
+        List<Pass.Result> forwardPasses =
+                PassLog.load(context.notes(), new WriteFlow(flow.destination(), flow.origin())).passes().stream()
+                        .filter(pass ->
+                                pass.keyspace().equals(keyspace.name()) && pass.coversKeyspace() && !pass.isLast())
+                        .flatMap(pass -> pass.result().stream())
+                        .toList();
+        return events.stream()
+                .filter(event ->
+                        event.cause() != LossEvent.Cause.OUTAGE && event.cause() != LossEvent.Cause.SAMPLE_DIFFERS)
+                .map(event -> Duration.between(
+                        Collections.max(List.of(event.findEarliestLoss(), copyStart)),
+                        forwardPasses.stream()
+                                .filter(pass -> !pass.startedAt().isBefore(event.at()))
+                                .map(Pass.Result::endedAt)
+                                .findFirst()
+                                .orElse(context.now())))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     /** An interrupted copy has not checked for truncations, and its late streams may have brought truncated rows. */
