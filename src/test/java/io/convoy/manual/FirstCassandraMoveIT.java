@@ -160,7 +160,9 @@ class FirstCassandraMoveIT {
     /** The cutover has been answered, and an old machine has vanished. One statement must be all that the operator has to do. */
     private void declareTheDeadMachineLost(RunObserver run) {
         softly.assertThat(shell.run("convoy node lost orders orders-us-2", 1)).contains("is not lost");
-        softly.assertThat(run.awaitToday("A node is down")).contains("convoy node lost orders orders-us-3");
+        softly.assertThat(run.awaitToday("A node is down"))
+                .contains("orders-us-3")
+                .doesNotContain("convoy node lost");
         softly.assertThat(run.awaitExplanation("A node is down"))
                 .contains("orders-us-3")
                 .doesNotContain("It is moving");

@@ -8,6 +8,7 @@ import io.convoy.cli.output.RunView;
 import io.convoy.web.api.runs.RunSummary;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +48,10 @@ final class SkipAndRetryCommands {
     static int retry(@Mixin RunSelectionOptions selection, @Mixin CommandSession session) {
         ConvoyClient client = session.client();
         Optional<RunSummary> latest = RunView.findLatest(client, selection.run);
-        if (RunView.isRunId(selection.run) || latest.map(RunSummary::state).equals(Optional.of("NEEDS_ATTENTION"))) {
+        if (RunView.isRunId(selection.run)
+                || latest.map(RunSummary::state)
+                        .filter(Set.of("NEEDS_ATTENTION", "WAITING", "RUNNING", "ROLLING_BACK")::contains)
+                        .isPresent()) {
             return selection.requestAction(session, "retry", "tries its step again", "SUCCEEDED");
         }
         client.post("/clusters/" + UrlText.encode(selection.run) + "/retry", Map.of());

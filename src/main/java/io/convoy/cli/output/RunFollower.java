@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Sleeper;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.web.api.runs.RunDetail;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,9 @@ public final class RunFollower {
             if (session.isHumanReadable()) {
                 board.show(List.of(run));
             }
-            if (RunView.isStopped(run)) {
+            if (RunView.isStopped(run)
+                    || run.conditions().stream()
+                            .anyMatch(condition -> Condition.isOverdue(condition.code(), condition.effect()))) {
                 board.finish();
                 session.printResult(response, Listing.RUNS.columns(), List.of(RunView.describeState(run.summary())));
                 return run.summary().state();

@@ -12,6 +12,7 @@ import io.convoy.migration.provision.PortProbe.PortState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +57,7 @@ record NetworkDiagnosis(ClusterName cluster, Connectivity connectivity) {
     }
 
     private Kind classify(Server server) {
-        if (server.isUpForPeers().orElse(server.access() == PortState.NO_ANSWER)) {
+        if (server.isUpForPeers().orElse(true)) {
             return Kind.CONVOY_CUT_OFF;
         }
         List<Server> site = listServersIn(server.host().datacenter());
@@ -75,11 +76,11 @@ record NetworkDiagnosis(ClusterName cluster, Connectivity connectivity) {
             case CONVOY_CUT_OFF ->
                 new NetworkFault(
                         kind,
-                        "Convoy is cut off: it cannot reach " + hosts
-                                + (first.isUpForPeers().isPresent()
-                                        ? ", but the other nodes can"
-                                        : ", or any node that could report on them"),
-                        "Check the route, firewalls and tunnel from Convoy's machine to these nodes. Do not stop or remove them",
+                        first.isUpForPeers().isPresent()
+                                ? "Convoy is cut off: it cannot reach " + hosts + ", but the other nodes can"
+                                : "Convoy cannot reach " + hosts
+                                        + ", or any node that could report on them, so it cannot tell whether they run",
+                        "Check that these nodes run, and the route, firewalls and tunnel from Convoy's machine to them. Do not stop or remove them",
                         "");
             case SITES_CUT_OFF ->
                 new NetworkFault(
@@ -95,9 +96,14 @@ record NetworkDiagnosis(ClusterName cluster, Connectivity connectivity) {
                         (servers.size() == 1 ? "A node is down: " : "Nodes are down: ")
                                 + (first.access() == PortState.REFUSED ? "nothing listens at " : "Convoy cannot reach ")
                                 + hosts + ", and no peer reports a sign of life",
-                        "Start the machine and its server. Only if the machine is gone for good: convoy node lost "
-                                + cluster + " " + first.host().name() + " --reason REASON",
-                        "");
+                        "Start the machine and its server",
+                        "",
+                        Optional.of(servers.stream()
+                                .map(server -> server.host().address())
+                                .sorted()
+                                .collect(Collectors.joining(", "))),
+                        Optional.of("Only if the machine is gone for good: convoy node lost " + cluster + " "
+                                + first.host().name() + " --reason REASON"));
         };
     }
 

@@ -4,7 +4,6 @@ import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
-import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.provision.ProvisionState.ActionRequired;
 import java.time.Duration;
@@ -49,11 +48,10 @@ final class NodeTally {
 
     private final Map<PlannedNode, ProvisionState> states = new LinkedHashMap<>();
 
-    private final StepContext context;
     private final Function<PlannedNode, ProvisionState> stateReader;
 
-    NodeTally(StepContext context, Function<PlannedNode, ProvisionState> stateReader) {
-        this.context = context;
+    NodeTally(Function<PlannedNode, ProvisionState> stateReader) {
+
         this.stateReader = stateReader;
     }
 
@@ -68,7 +66,7 @@ final class NodeTally {
     Outcome toOutcome(Goal goal, Duration pollInterval) {
         String failures = describeFailures();
         if (!failures.isEmpty()) {
-            return mayBeReboot() ? RebootWait.waitOrRetry(failures, context) : Outcome.retry(failures);
+            return mayBeUnreachable(goal) ? new Outcome.PollFailed(failures) : Outcome.retry(failures);
         }
         long reachedCount =
                 states.values().stream().filter(goal.state::isInstance).count();
@@ -94,13 +92,16 @@ final class NodeTally {
         return new Outcome.NeedsOperator(RunCode.NODE_WORK_AWAITED, progress, request, pollInterval);
     }
 
-    /** A provisioner that fails for every node is broken itself, and one that can still read a node's state has reached it. */
-    private boolean mayBeReboot() {
-        List<PlannedNode> failed = states.keySet().stream()
+    /**
+     * A provisioner that can still read a node's state has reached the machine, so its order itself has failed. But one that only
+     * probes ports reports a rebooting machine as stopped or absent.
+     */
+    private boolean mayBeUnreachable(Goal goal) {
+        return states.keySet().stream()
                 .filter(node -> states.get(node) instanceof ProvisionState.Failed)
-                .toList();
-        return failed.size() < states.size()
-                && failed.stream().map(stateReader).allMatch(ProvisionState.Failed.class::isInstance);
+                .map(stateReader)
+                .allMatch(state -> state instanceof ProvisionState.Failed
+                        || (goal != Goal.RUNNING && !(state instanceof ProvisionState.Present)));
     }
 
     private String describeFailures() {

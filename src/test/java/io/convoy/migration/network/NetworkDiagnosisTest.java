@@ -13,6 +13,7 @@ import io.convoy.migration.network.Connectivity.BrokenLink;
 import io.convoy.migration.network.Connectivity.Host;
 import io.convoy.migration.network.Connectivity.Server;
 import io.convoy.migration.provision.PortProbe.PortState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,15 @@ class NetworkDiagnosisTest {
         NetworkFault fault = diagnoseOne(OLD.subList(0, 1), Optional.of(false), List.of());
 
         assertThat(fault.kind()).isEqualTo(Kind.NODE_DOWN);
-        assertThat(fault.remedy()).containsSubsequence("Start", "convoy node lost orders old-1");
+        RunNotes notes = JsonNotes.empty();
+        NetworkStatus.recordCheck(notes, List.of(fault), true, Instant.EPOCH);
+        NetworkStatus.recordCheck(notes, List.of(fault), true, Instant.EPOCH.plus(Duration.ofMinutes(14)));
+        assertThat(NetworkStatus.listConfirmed(notes).get(0).fault().remedy())
+                .startsWith("Start")
+                .doesNotContain("node lost");
+        NetworkStatus.recordCheck(notes, List.of(fault), true, Instant.EPOCH.plus(Duration.ofMinutes(15)));
+        assertThat(NetworkStatus.listConfirmed(notes).get(0).fault().remedy())
+                .containsSubsequence("Start", "convoy node lost orders old-1");
     }
 
     @Test

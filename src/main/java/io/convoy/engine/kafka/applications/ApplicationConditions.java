@@ -54,7 +54,7 @@ final class ApplicationConditions implements ClientConditions {
                                         MonitorCode.CLIENTS_STARVING,
                                         move,
                                         "has moved, and gets no record that MirrorMaker does not copy",
-                                        Certainty.OBSERVED)))
+                                        Certainty.POSSIBLE)))
                 .toList();
     }
 
@@ -65,7 +65,12 @@ final class ApplicationConditions implements ClientConditions {
             case PENDING -> suspect(move, "has to go back, and may not work").filter(found -> move.isReturning());
             case STOPPING -> isAnswered ? stopped : suspect(move, "is asked to stop");
             case STOPPED -> stopped;
-            case RELEASED -> isAnswered ? suspect(move, "is started, but not yet seen to work") : stopped;
+            case RELEASED ->
+                suspect(
+                        move,
+                        isAnswered
+                                ? "is started, but not yet seen to work"
+                                : "is asked to start, and not yet seen to work");
             case PROVEN -> Optional.empty();
         };
     }

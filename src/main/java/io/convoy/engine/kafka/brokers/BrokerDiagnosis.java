@@ -37,6 +37,14 @@ record BrokerDiagnosis(KafkaView view) {
                 .orElseGet(() -> diagnoseAbsentBroker(node, datacenter, role));
     }
 
+    static ObservedNode describeUnknown(Node node, String datacenter) {
+        return toObservedNode(
+                node,
+                datacenter,
+                new BrokerStatus(
+                        NodeLifecycle.UNREACHABLE, Optional.empty(), "No broker of its cluster answers Convoy"));
+    }
+
     private ObservedNode diagnoseLiveBroker(Node node, String datacenter, BrokerId id) {
         long adding = countPartitions(id, Replicas::adding);
         long removing = countPartitions(id, Replicas::removing);

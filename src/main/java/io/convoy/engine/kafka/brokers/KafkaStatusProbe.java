@@ -43,7 +43,7 @@ final class KafkaStatusProbe implements StatusProbe {
 
     /**
      * Returns the status of the old and the new brokers, which form either one cluster or two. If only one of two
-     * clusters responds, the other cluster's brokers are looked up in that response too.
+     * clusters responds, nothing is known about the other one's brokers.
      *
      * @throws UnreachableKafkaException if no cluster responds
      */
@@ -63,7 +63,7 @@ final class KafkaStatusProbe implements StatusProbe {
         if (isSharedCluster) {
             BrokerDiagnosis diagnosis =
                     new BrokerDiagnosis(connections.getCluster(cluster).readState());
-            return diagnoseNodes(cluster, diagnosis, diagnosis);
+            return diagnoseNodes(cluster, Optional.of(diagnosis), diagnosis);
         }
         MigrationNodes migrationNodes = MigrationNodes.of(cluster);
         List<String> failures = new ArrayList<>();
@@ -72,7 +72,7 @@ final class KafkaStatusProbe implements StatusProbe {
         BrokerDiagnosis fallback = source.or(() -> destination)
                 .orElseThrow(() -> new UnreachableKafkaException(
                         "No broker of " + cluster.name() + " answers: " + String.join("; ", failures)));
-        List<ObservedNode> nodes = diagnoseNodes(cluster, source.orElse(fallback), destination.orElse(fallback));
+        List<ObservedNode> nodes = diagnoseNodes(cluster, source, destination.orElse(fallback));
         return migrationNodes.existingTarget().isEmpty()
                 ? nodes
                 : Stream.concat(
@@ -112,13 +112,15 @@ final class KafkaStatusProbe implements StatusProbe {
     }
 
     private static List<ObservedNode> diagnoseNodes(
-            Cluster cluster, BrokerDiagnosis sourceDiagnosis, BrokerDiagnosis targetDiagnosis) {
+            Cluster cluster, Optional<BrokerDiagnosis> sourceDiagnosis, BrokerDiagnosis targetDiagnosis) {
         List<ObservedNode> nodes = new ArrayList<>();
         for (Datacenter datacenter : cluster.datacenters()) {
             datacenter
                     .nodes(cluster.name())
-                    .forEach(node -> nodes.add(
-                            sourceDiagnosis.diagnoseNode(node, datacenter.name(), BrokerDiagnosis.NodeRole.PRESENT)));
+                    .forEach(node -> nodes.add(sourceDiagnosis
+                            .map(diagnosis ->
+                                    diagnosis.diagnoseNode(node, datacenter.name(), BrokerDiagnosis.NodeRole.PRESENT))
+                            .orElseGet(() -> BrokerDiagnosis.describeUnknown(node, datacenter.name()))));
         }
         cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())

@@ -13,7 +13,6 @@ import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
 import io.convoy.migration.provision.ProvisionerSelector;
-import io.convoy.migration.provision.RebootWait;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -89,8 +88,8 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
         Provisioner provisioner = provisioners.provisionerFor(context.cluster());
         return awaitStop(id, provisioner.stop(node))
                 .map(outcome -> outcome instanceof Outcome.Failed failed
-                                && provisioner.readState(node) instanceof ProvisionState.Failed
-                        ? RebootWait.waitOrRetry(failed.reason(), context)
+                                && !(provisioner.readState(node) instanceof ProvisionState.Present)
+                        ? new Outcome.PollFailed(failed.reason())
                         : outcome);
     }
 

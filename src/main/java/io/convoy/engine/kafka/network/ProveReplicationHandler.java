@@ -66,8 +66,8 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
         if (!down.isEmpty()) {
             return new Outcome.Blocked(
                     RunCode.NODES_DOWN,
-                    "No partition moves yet, because these brokers are down: " + MigrationBlocker.abbreviateList(down)
-                            + ". Start them, or declare them lost with convoy node lost",
+                    "No partition moves yet, because these brokers are down or cut off: "
+                            + MigrationBlocker.abbreviateList(down) + ". Start them, or restore their network",
                     BLOCKED_POLL_INTERVAL);
         }
         Map<BrokerId, BrokerConfiguration> configurations = cluster.readBrokerConfigs(planned.stream()

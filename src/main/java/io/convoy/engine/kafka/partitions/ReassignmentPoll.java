@@ -110,7 +110,7 @@ record ReassignmentPoll(
      */
     Outcome waitForBrokers(MissingBrokerStatus missingBrokers) {
         return adjustThrottleAndWait(
-                Progress.unmeasured("waits to move further partitions for brokers that are down: "
+                Progress.unmeasured("waits to move further partitions for brokers that are down or cut off: "
                         + MigrationBlocker.abbreviateList(missingBrokers.awaitedBrokers()) + "; after "
                         + DurationText.format(missingBrokers.gracePeriod())
                         + " it continues without them"),

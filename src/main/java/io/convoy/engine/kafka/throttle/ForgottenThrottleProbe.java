@@ -36,7 +36,7 @@ final class ForgottenThrottleProbe implements ForgottenLeaseProbe {
     public List<String> describeForgottenLeases(Cluster cluster, Position position) {
         List<String> resources = position.allSteps(KafkaStep.MovePartitions.class)
                 .limit(1)
-                .flatMap(move -> listUnrecordedSettings(cluster, move))
+                .flatMap(move -> listUnrecordedSettings(cluster, move, position))
                 .map(ThrottleSetting::describeResource)
                 .distinct()
                 .toList();
@@ -47,7 +47,8 @@ final class ForgottenThrottleProbe implements ForgottenLeaseProbe {
                                 + " to your own values, or delete the keys *.replication.throttled.* with kafka-configs. Running copies then go at full speed");
     }
 
-    private Stream<ThrottleSetting> listUnrecordedSettings(Cluster cluster, KafkaStep.MovePartitions move) {
+    private Stream<ThrottleSetting> listUnrecordedSettings(
+            Cluster cluster, KafkaStep.MovePartitions move, Position position) {
         Optional<Throttle> recorded = ledger.findThrottle(cluster.name());
         LiveCluster liveCluster = connections.getCluster(cluster);
         KafkaView view = liveCluster.readState();
@@ -59,12 +60,14 @@ final class ForgottenThrottleProbe implements ForgottenLeaseProbe {
                 liveCluster.withAdmin(ThrottleConfigAdmin::new).readSettings(candidates, view);
         ThrottleSettings unrecorded =
                 recorded.map(throttle -> throttle.subtractFrom(actual)).orElse(actual);
-        boolean hasUsedNewBrokers = move.destination().stream()
-                .anyMatch(id -> view.findBroker(id).isPresent()
-                        || view.countReplicasOn(new BrokerId(id)) > 0
-                        || candidates.stream()
-                                .flatMap(setting -> unrecorded.entriesOf(setting).stream())
-                                .anyMatch(entry -> entry.endsWith(":" + id)));
+        boolean hasUsedNewBrokers =
+                position.completedSteps(KafkaStep.JoinBrokers.class).findAny().isPresent()
+                        || move.destination().stream()
+                                .anyMatch(id -> view.findBroker(id).isPresent()
+                                        || view.countReplicasOn(new BrokerId(id)) > 0
+                                        || candidates.stream()
+                                                .flatMap(setting -> unrecorded.entriesOf(setting).stream())
+                                                .anyMatch(entry -> entry.endsWith(":" + id)));
         if (!hasUsedNewBrokers) {
             return Stream.empty();
         }

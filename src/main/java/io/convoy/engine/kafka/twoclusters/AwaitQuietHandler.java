@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.AwaitQuiet;
@@ -37,7 +38,10 @@ class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
             return Outcome.done("The ends of all " + logs.size() + " partitions of " + step.datacenter()
                     + " have not changed for " + quietTime.toSeconds() + " s");
         }
-        return Outcome.waiting(
-                endOffsets.describeQuietTime(step.datacenter(), step.apart(), context.now()), POLL_INTERVAL);
+        return endOffsets.warnOfLastingWrites(
+                Progress.unmeasured(endOffsets.describeQuietTime(step.datacenter(), step.apart(), context.now())),
+                POLL_INTERVAL,
+                step.datacenter(),
+                context);
     }
 }

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -60,11 +61,13 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
         if (lags.isEmpty()) {
             return quietTime.compareTo(step.apart()) >= 0
                     ? GroupWaivers.completeStep(buildEvidence(drain, quietTime), drain.describeLags())
-                    : Outcome.waiting(
-                            "No group lags. "
+                    : endOffsets.warnOfLastingWrites(
+                            Progress.unmeasured("No group lags. "
                                     + endOffsets.describeQuietTime(step.datacenter(), step.apart(), context.now())
-                                    + advice,
-                            POLL_INTERVAL);
+                                    + advice),
+                            POLL_INTERVAL,
+                            step.datacenter(),
+                            context);
         }
         if (context.now().isBefore(context.attemptStarted().plus(EXPECTED_DRAIN_TIME))) {
             drain.consumption().groups().stream()
@@ -76,7 +79,8 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
                         "Groups have not read " + step.datacenter() + " to its end" + advice,
                         lags,
                         POLL_INTERVAL)
-                .orElseGet(() -> new Outcome.Waiting(drain.toProgress(), POLL_INTERVAL));
+                .orElseGet(() ->
+                        endOffsets.warnOfLastingWrites(drain.toProgress(), POLL_INTERVAL, step.datacenter(), context));
     }
 
     /** Returns the lines for the run's report that show why the step is complete. */

@@ -4,9 +4,13 @@ import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +32,8 @@ import java.util.TreeMap;
  * @param firstRead the time when the run first read this cluster's end offsets
  */
 public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
+
+    private static final Duration TIME_TO_STOP_WRITING = Duration.ofMinutes(30);
 
     private static final NoteKey<TopicIds> TOPIC_IDS_KEY = new NoteKey<>("kafka/topic-ids", TopicIds.class);
     private static final NoteKey<EndOffsets> KEY = new NoteKey<>("kafka/end-offsets", EndOffsets.class);
@@ -124,6 +130,25 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
                 ? quietText
                 : "Producers still write to " + datacenter + ": topics "
                         + MigrationBlocker.abbreviateList(changedTopics) + ". " + quietText;
+    }
+
+    /** Adds a warning to a wait for quiet if producers have written long after it began, because it may then never end. */
+    Outcome warnOfLastingWrites(Progress progress, Duration delay, String datacenter, StepContext context) {
+        Outcome.Waiting wait = new Outcome.Waiting(progress, delay);
+        List<String> written = listChangedWithin(
+                Collections.min(List.of(
+                        TIME_TO_STOP_WRITING,
+                        Duration.between(context.attemptStarted().plus(TIME_TO_STOP_WRITING), context.now()))),
+                context.now());
+        return written.isEmpty()
+                ? wait
+                : wait.addCondition(
+                        RunCode.CLIENTS_REMAIN
+                                .toCondition("Producers still write to " + datacenter + ": topics "
+                                        + MigrationBlocker.abbreviateList(written))
+                                .withEffect(Effect.WARN)
+                                .withRemedy(
+                                        "Move or stop the producers of these topics. The quiet time starts again with each record."));
     }
 
     public boolean wasDrained(String topic) {

@@ -122,6 +122,12 @@ public enum CassandraCode implements ConditionCode {
             "Check the paused repairs",
             "Raise `gc_grace_seconds` of the named tables until the move and its repair are over. Otherwise deleted rows can come back."),
 
+    REPAIR_HANGS(
+            Effect.NEED_PERSON,
+            Concern.SCHEDULE,
+            Transience.TRANSIENT,
+            "End the hanging repair",
+            "End the repair on the named node as the message says. Convoy refuses permits until it has ended, and then repeats it."),
     REPLICAS_UNPROVEN(
             Effect.NEED_PERSON,
             Concern.DATA,

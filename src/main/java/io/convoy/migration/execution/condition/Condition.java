@@ -40,6 +40,17 @@ public record Condition(
         return code.equals(other.name());
     }
 
+    /** Returns whether a condition says that its step needs attention although it is still polled. The arguments are names, as in the API. */
+    public static boolean isOverdue(String code, String effect) {
+        return effect.equals(Effect.WARN.name())
+                && (code.equals(RunCode.STEP_OVERDUE.name()) || code.equals(RunCode.POLL_FAILED.name()));
+    }
+
+    /** Returns whether this is the request to start stopped clients, which comes before everything else. */
+    public boolean asksToStartClients() {
+        return concern == Concern.CLIENTS && (hasCode(RunCode.ANSWER_AWAITED) || hasCode(RunCode.APPLICATIONS_AWAITED));
+    }
+
     public Condition withSubject(String newSubject) {
         return new Condition(code, newSubject, effect, concern, certainty, audience, title, text, remedy);
     }

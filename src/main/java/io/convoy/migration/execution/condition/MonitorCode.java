@@ -36,7 +36,7 @@ public enum MonitorCode implements ConditionCode {
             Effect.WARN,
             Concern.CLIENTS_AND_DATA,
             "Start the nodes",
-            "Start the machine and its server. Only if it is gone for good, use `convoy node lost`."),
+            "Start the machine and its server. After 15 minutes, Convoy also says what to do if the machine is gone for good."),
 
     NODE_LOST(
             Effect.WAIT,

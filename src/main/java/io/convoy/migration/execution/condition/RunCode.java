@@ -78,8 +78,8 @@ public enum RunCode implements ConditionCode {
     NODES_DOWN(
             Effect.NEED_PERSON,
             Concern.CLIENTS_AND_DATA,
-            "Start the stopped nodes",
-            "Start the named nodes. If a machine is gone for good, record that with `convoy node lost`. For a K8ssandra pod, use `nodetool removenode` instead."),
+            "Check the missing nodes",
+            "The cluster sees the named nodes as down. Start them or, if they run, restore their network."),
 
     NODES_UNREADABLE(
             Effect.NEED_PERSON,
@@ -107,7 +107,7 @@ public enum RunCode implements ConditionCode {
             Effect.WAIT,
             Concern.UNKNOWN,
             "Check the failing step",
-            "Convoy polls again, and the work on the cluster continues. If the run needs attention, correct the error and use `convoy retry`."),
+            "If the error lasts, correct it. Convoy keeps polling, and the work on the cluster continues."),
 
     PORT_UNREACHABLE(
             Effect.NEED_PERSON,
@@ -152,10 +152,10 @@ public enum RunCode implements ConditionCode {
             "Convoy retries if that can help. If the run needs attention, correct the cause and use `convoy retry`, or roll back."),
 
     STEP_OVERDUE(
-            Effect.NEED_PERSON,
+            Effect.WARN,
             Concern.UNKNOWN,
             "Check the overdue step",
-            "The work continues on the cluster. Use `convoy retry` to keep watching it, or roll back."),
+            "Check the nodes for which the step waits. Convoy keeps polling, and the run continues when the work has ended."),
 
     STEP_STALLED(
             Effect.WARN,

@@ -75,4 +75,8 @@ public record RunConditions(List<Report> reports) {
                         || condition.hasCode(KafkaCode.APPLICATION_STALLED))
                 .findFirst();
     }
+
+    public boolean asksToStartClients() {
+        return listFrom(Source.STEP).stream().anyMatch(Condition::asksToStartClients);
+    }
 }

@@ -230,6 +230,7 @@ public class ClientGates {
                 progress.fraction(),
                 progress.parts(),
                 Optional.empty(),
-                Optional.of(closure));
+                Optional.of(closure),
+                progress.advancedAt());
     }
 }

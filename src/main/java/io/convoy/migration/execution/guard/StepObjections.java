@@ -3,7 +3,9 @@ package io.convoy.migration.execution.guard;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.condition.ConditionCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.OperatorRequest;
@@ -44,8 +46,10 @@ public final class StepObjections {
         if (unresolved.isEmpty()) {
             return Optional.empty();
         }
-        List<String> instructions =
-                listInstructions(context, unresolved, List.of(code.definition().remedy()));
+        List<String> remedy = List.of(code.definition().remedy());
+        boolean mayBeReboot =
+                code == RunCode.NODES_DOWN && !NetworkStatus.hasLastingFault(context.notes(), context.now());
+        List<String> instructions = mayBeReboot ? remedy : listInstructions(context, unresolved, remedy);
         return Optional.of(new Outcome.NeedsOperator(
                 code,
                 Progress.unmeasured(summary),

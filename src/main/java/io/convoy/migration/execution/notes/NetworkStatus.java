@@ -12,7 +12,7 @@ public record NetworkStatus(List<Sighting> sightings) {
     private static final NoteKey<NetworkStatus> KEY = new NoteKey<>("network/status", NetworkStatus.class);
     private static final NoteKey<Check> CHECK = new NoteKey<>("network/check", Check.class);
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
-    public static final Duration LONGEST_REBOOT = Duration.ofMinutes(15);
+    private static final Duration LONGEST_REBOOT = Duration.ofMinutes(15);
 
     /**
      * Replaces the note of 0.3.0, whose instances cannot read the newer kinds of fault.
@@ -40,6 +40,11 @@ public record NetworkStatus(List<Sighting> sightings) {
         return listSightings(notes).stream().filter(Sighting::confirmed).toList();
     }
 
+    /** Returns whether a fault has lasted for longer than a reboot takes, so that a remedy that gives up a node may be offered. */
+    public static boolean hasLastingFault(RunNotes notes, Instant now) {
+        return listConfirmed(notes).stream().anyMatch(sighting -> !now.isBefore(sighting.since.plus(LONGEST_REBOOT)));
+    }
+
     /** Returns whether a check of the last minute has read all servers, and suspects none of them. */
     public static boolean hasPassedRecently(RunNotes notes, Instant now) {
         return notes.find(CHECK)
@@ -62,7 +67,10 @@ public record NetworkStatus(List<Sighting> sightings) {
                     .map(Sighting::since)
                     .findFirst()
                     .orElse(now);
-            current.add(new Sighting(fault, since, !now.isBefore(since.plus(fault.confirmationTime()))));
+            current.add(new Sighting(
+                    now.isBefore(since.plus(LONGEST_REBOOT)) ? fault : fault.offerLastResort(),
+                    since,
+                    !now.isBefore(since.plus(fault.confirmationTime()))));
         }
         Instant completeSince = notes.find(CHECK).flatMap(Check::completeSince).orElse(now);
         // Every busy copy is behind. That is a suspicion only if it may have stalled while it could not be read.

@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.run;
 
 import io.convoy.common.base.StepId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -121,6 +122,26 @@ public record Attempt(
                 now,
                 false,
                 setbacks.restartClock(now));
+    }
+
+    /** Returns a copy in which this much time counts neither against the time limit nor as a stall, because Convoy could not work. */
+    public Attempt excludeTime(Duration time) {
+        return time.compareTo(Duration.ZERO) <= 0
+                ? this
+                : new Attempt(
+                        step,
+                        direction,
+                        number,
+                        epoch,
+                        startedAt,
+                        endedAt,
+                        result,
+                        notes,
+                        progress,
+                        movedAt.plus(time),
+                        stalled,
+                        setbacks.withTimeLimitStart(
+                                setbacks.timeLimitStart(startedAt).plus(time)));
     }
 
     /** Returns a copy that records that the attempt's stall has been reported. */

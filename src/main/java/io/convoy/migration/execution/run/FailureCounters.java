@@ -21,20 +21,47 @@ import java.util.OptionalDouble;
  * @param memory the digest of the handler's stored state when the last attempt failed
  * @param begun when the first failed attempt started
  * @param suspended whether the last successful poll found a wait without a time limit
+ * @param failingSince when the first of the consecutive polls failed
+ * @param needsAttention whether an operator has been called because the step is overdue or its polls keep failing
  */
 public record FailureCounters(
-        int looks, int attempts, OptionalDouble furthest, String memory, Optional<Instant> begun, boolean suspended) {
+        int looks,
+        int attempts,
+        OptionalDouble furthest,
+        String memory,
+        Optional<Instant> begun,
+        boolean suspended,
+        Optional<Instant> failingSince,
+        boolean needsAttention) {
 
     public static final FailureCounters NONE =
-            new FailureCounters(0, 0, OptionalDouble.empty(), "", Optional.empty(), false);
+            new FailureCounters(0, 0, OptionalDouble.empty(), "", Optional.empty(), false, Optional.empty(), false);
 
-    public FailureCounters withFailedPoll() {
-        return new FailureCounters(looks + 1, attempts, furthest, memory, begun, suspended);
+    public FailureCounters withFailedPoll(Instant now) {
+        return new FailureCounters(
+                looks + 1,
+                attempts,
+                furthest,
+                memory,
+                begun,
+                suspended,
+                failingSince.or(() -> Optional.of(now)),
+                needsAttention);
+    }
+
+    public FailureCounters withAttention(boolean isNeeded) {
+        return new FailureCounters(looks, attempts, furthest, memory, begun, suspended, failingSince, isNeeded);
+    }
+
+    FailureCounters withTimeLimitStart(Instant start) {
+        return new FailureCounters(
+                looks, attempts, furthest, memory, Optional.of(start), suspended, failingSince, needsAttention);
     }
 
     /** Returns a copy whose time limit is suspended. The runner calls {@link #resumeClock} when the step's wait has ended. */
     public FailureCounters suspendClock(Instant now) {
-        return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now), true);
+        return new FailureCounters(
+                looks, attempts, OptionalDouble.empty(), memory, Optional.of(now), true, Optional.empty(), false);
     }
 
     /** Returns a copy in which a suspended time limit is counted from now. */
@@ -44,7 +71,8 @@ public record FailureCounters(
 
     /** Returns a copy in which the step's time limit is counted from now. */
     public FailureCounters restartClock(Instant now) {
-        return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now), false);
+        return new FailureCounters(
+                looks, attempts, OptionalDouble.empty(), memory, Optional.of(now), false, Optional.empty(), false);
     }
 
     /**
@@ -52,11 +80,13 @@ public record FailureCounters(
      * because its stored state may change in every poll, and would then earn it endless attempts.
      */
     public FailureCounters resetForRetry() {
-        return furthest.isEmpty() ? NONE : new FailureCounters(0, 0, OptionalDouble.of(0), "", Optional.empty(), false);
+        return furthest.isEmpty()
+                ? NONE
+                : new FailureCounters(0, 0, OptionalDouble.of(0), "", Optional.empty(), false, Optional.empty(), false);
     }
 
     FailureCounters withSuccessfulPoll() {
-        return new FailureCounters(0, attempts, furthest, memory, begun, suspended);
+        return new FailureCounters(0, attempts, furthest, memory, begun, suspended, Optional.empty(), needsAttention);
     }
 
     public FailureCounters withFailedAttempt(OptionalDouble fraction, String memoryDigest, Instant attemptStart) {
@@ -66,6 +96,8 @@ public record FailureCounters(
                 exceedsFurthest(fraction) ? fraction : furthest,
                 memoryDigest,
                 Optional.of(begun.orElse(attemptStart)),
+                false,
+                Optional.empty(),
                 false);
     }
 
@@ -74,7 +106,8 @@ public record FailureCounters(
      * fraction, the limit restarts with each attempt. Otherwise all attempts share one limit.
      */
     public Instant timeLimitStart(Instant attemptStart) {
-        return furthest.isPresent() ? attemptStart : begun.orElse(attemptStart);
+        return begun.filter(start -> furthest.isEmpty() || start.isAfter(attemptStart))
+                .orElse(attemptStart);
     }
 
     private boolean hasProgressed(OptionalDouble fraction, String memoryDigest) {

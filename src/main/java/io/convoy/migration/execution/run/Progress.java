@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.run;
 
+import io.convoy.common.base.Texts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,15 @@ public record Progress(
 
     public Progress withAdvancedAt(Instant time) {
         return new Progress(detail, fraction, parts, request, gateClosure, Optional.of(time));
+    }
+
+    /** Returns the detail, and the nodes whose work has not ended. */
+    public String describeUnfinished() {
+        List<String> names = parts.stream()
+                .filter(part -> part.fraction.orElse(0) < 1)
+                .map(Part::name)
+                .toList();
+        return names.isEmpty() ? detail : detail + "; unfinished: " + Texts.abbreviateList(names, 10);
     }
 
     boolean hasAdvancedSince(Progress earlier) {

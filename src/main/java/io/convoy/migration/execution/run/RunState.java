@@ -30,6 +30,12 @@ public sealed interface RunState {
         FORWARD,
         BACK;
 
+        public String selectTitle(PlannedStep planned) {
+            return this == FORWARD || planned.undo().step().isEmpty()
+                    ? planned.title()
+                    : planned.undo().summarize();
+        }
+
         /**
          * Returns the step to execute in this direction: the planned step itself when going forwards, and its undo
          * step, if any, during a rollback.

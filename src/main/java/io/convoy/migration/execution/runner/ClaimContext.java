@@ -5,11 +5,14 @@ import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.PollMode;
+import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRequest;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.UpcomingStep;
 import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.WorkInFlight;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +40,9 @@ record ClaimContext(
         List<Interruption> interruptions,
         WorkInFlight workInFlight,
         boolean awaitsComparison) {
+
+    /** A poll may have to wait this long for a worker. */
+    private static final Duration USUAL_LATENESS = Duration.ofMinutes(1);
 
     ClaimContext {
         previousAttempts = List.copyOf(previousAttempts);
@@ -80,17 +86,31 @@ record ClaimContext(
      * Returns the step's unfinished attempt, or starts a new attempt if there is none. Continuing an attempt is safe,
      * because the step's handler reads the cluster to find out which work it has already started.
      *
+     * @param run the run as its last poll has left it
      * @param epoch the run's current version number, which is recorded in the attempt
      */
-    Attempt currentOrNextAttempt(long epoch, Instant now) {
+    Attempt currentOrNextAttempt(Run run, long epoch, Instant now) {
         if (upcomingStep.begun()) {
             Attempt attempt = previousAttempts.get(previousAttempts.size() - 1);
-            return (attempt.wasInterrupted() ? attempt.resumeAt(now) : attempt).withEpoch(epoch);
+            return (attempt.wasInterrupted()
+                            ? attempt.resumeAt(now)
+                            : attempt.excludeTime(measureLostTime(run, attempt, now)))
+                    .withEpoch(epoch);
         }
         return Attempt.begin(
                         upcomingStep.planned().id(), upcomingStep.direction(), previousAttempts.size() + 1, epoch, now)
                 .inheritFailureCounters(previousAttempts)
                 .inheritGateClosure(previousAttempts);
+    }
+
+    /** Returns the time since the last poll in which Convoy could not work, because that poll failed or Convoy was down. */
+    private static Duration measureLostTime(Run run, Attempt attempt, Instant now) {
+        if (attempt.setbacks().looks() > 0) {
+            return Duration.between(run.changedAt(), now);
+        }
+        Duration lateness = Duration.between(
+                run.state() instanceof RunState.Waiting waiting ? waiting.until() : run.changedAt(), now);
+        return lateness.compareTo(USUAL_LATENESS) > 0 ? lateness : Duration.ZERO;
     }
 
     /** Returns whether nothing has been attempted in this run yet. */

@@ -105,7 +105,7 @@ record DowntimeCancellation(ClaimedStep claimedStep, ClientDowntime downtime) {
         }
     }
 
-    /** Calls an operator but keeps polling. A run that had stopped at the time limit could neither end nor cancel its downtime. */
+    /** Calls an operator also for a wait that has no time limit, such as a pass, because the clients are stopped. */
     private Optional<Outcome> reportOverdue(Outcome outcome, StepContext context) {
         boolean isOverdue = context.now()
                 .isAfter(context.attemptStarted()

@@ -199,7 +199,7 @@ public class RunLedger {
                 now);
         UpcomingStep upcomingStep = context.upcomingStep();
         PlannedStep plannedStep = upcomingStep.planned();
-        Attempt attempt = context.currentOrNextAttempt(claimedRun.epoch(), now);
+        Attempt attempt = context.currentOrNextAttempt(run, claimedRun.epoch(), now);
         store.saveAttempt(run.id(), attempt);
         if (context.isFirstAttemptOfRun()) {
             policies.recordAudit(run.startedBy(), "run.started", run, "Plan revision " + run.planRevision());
@@ -294,7 +294,10 @@ public class RunLedger {
                         .run()
                         .withConditions(
                                 RunConditions.Source.STEP,
-                                claimedStep.windDown().addGateConditions(settlement.listConditions(outcome)),
+                                claimedStep
+                                        .windDown()
+                                        .addGateConditions(ClientStart.markRequests(
+                                                settlement.listConditions(outcome), claimedStep)),
                                 now),
                 settlement.state(),
                 now);
@@ -322,11 +325,7 @@ public class RunLedger {
                         Actor.CONVOY,
                         action,
                         claimedStep.run(),
-                        Map.of(
-                                "step",
-                                claimedStep.plannedStep().id().value(),
-                                "notes",
-                                settlement.attempt().notes())));
+                        Map.of("step", claimedStep.plannedStep().id().value(), "notes", settlement.listAuditNotes())));
     }
 
     /**

@@ -6,6 +6,8 @@ import io.convoy.common.base.Digest;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.gates.EarlyQuestion;
 import io.convoy.migration.execution.gates.GateAnswers;
 import io.convoy.migration.execution.run.Attempt;
@@ -279,6 +281,18 @@ public class RunService {
         Run run = commands.lock(id);
         if (run.state() instanceof RunState.NeedsAttention state) {
             return commands.continueRun(run, state.resume(), reason, actor);
+        }
+        // Convoy keeps polling such a step, so the retry only gives it a new time limit.
+        if (run.state().isDriven()
+                && run.state() instanceof RunState.Active state
+                && run.conditions().list().stream()
+                        .anyMatch(condition -> Condition.isOverdue(
+                                condition.code(), condition.effect().name()))) {
+            return commands.continueRun(
+                    run.withConditions(RunConditions.Source.STEP, List.of(), clock.instant()),
+                    state.resume(),
+                    reason,
+                    actor);
         }
         throw Refusal.conflict(
                 "Run " + id + " is " + run.state().word() + ", not NEEDS_ATTENTION: there is nothing to retry");

@@ -18,7 +18,6 @@ import io.convoy.migration.execution.guard.StepPrelude;
 import io.convoy.migration.execution.guard.StepPreparation;
 import io.convoy.migration.execution.guard.StreamSupervisor;
 import io.convoy.migration.execution.guard.WatcherFindings;
-import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.run.Outcome;
@@ -192,19 +191,15 @@ public class Runner {
                     "Step %s of run %s threw",
                     claimedStep.plannedStep().id(),
                     claimedStep.run().id());
-            return new PollResult(toOutcome(e, claimedStep), Optional.empty());
+            return new PollResult(toOutcome(e), Optional.empty());
         }
     }
 
-    private static Outcome toOutcome(RuntimeException e, ClaimedStep claimedStep) {
+    private static Outcome toOutcome(RuntimeException e) {
         if (e instanceof RequiresOperatorAction) {
             return new Outcome.Blocked(RunCode.ACCESS_REFUSED, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
         }
-        // A network fault can last for hours. Its failed polls do not count, so that the run continues when it has
-        // ended.
-        return NetworkStatus.listConfirmed(claimedStep.notes()).isEmpty()
-                ? new Outcome.PollFailed(describeException(e))
-                : new Outcome.Blocked(RunCode.NODES_UNREADABLE, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
+        return new Outcome.PollFailed(describeException(e));
     }
 
     private Outcome returnClients(DowntimeCancellation cancellation, StepContext context) {

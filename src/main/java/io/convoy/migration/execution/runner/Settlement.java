@@ -5,17 +5,22 @@ import io.convoy.common.base.DurationText;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Attempt.Result;
+import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.FailureCounters;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RetryPolicy;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Active;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.PlannedStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -32,6 +37,14 @@ import java.util.OptionalDouble;
  */
 public record Settlement(RunState state, Attempt attempt, Optional<String> auditAction) {
 
+    private static final String OVERDUE = "step.overdue";
+
+    /** Failed polls are repeated at least this often, so that the run continues soon after an outage. */
+    private static final Duration LONGEST_POLL_DELAY = Duration.ofSeconds(15);
+
+    /** An operator is called when polls have failed for this long, or for a minute while clients may be stopped. */
+    private static final Duration TOLERATED_FAILURE = Duration.ofMinutes(5);
+
     public static Settlement of(ClaimedStep claimedStep, Outcome outcome, RetryPolicy policy, Instant now) {
         Settlement settlement = settle(claimedStep, outcome, policy, now);
         boolean isGateClosed = settlement.attempt().findGateClosure().isPresent();
@@ -46,15 +59,22 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     /** Lists the step's conditions: those of the outcome, and what the retries and the time limit have made of it. */
     List<Condition> listConditions(Outcome outcome) {
         boolean hasStopped = state instanceof RunState.NeedsAttention;
+        boolean needsAttention = attempt.setbacks().needsAttention();
         if (outcome instanceof Outcome.Failed || outcome instanceof Outcome.PollFailed) {
             return outcome.conditions().stream()
-                    .map(condition -> condition.withEffect(hasStopped ? Effect.NEED_PERSON : Effect.WAIT))
+                    .map(condition -> condition.withEffect(
+                            hasStopped ? Effect.NEED_PERSON : needsAttention ? Effect.WARN : Effect.WAIT))
                     .toList();
         }
-        if (outcome instanceof Outcome.Waiting waiting
-                && !waiting.suspendsTimeLimit()
-                && (hasStopped || attempt.stalled())) {
-            RunCode code = hasStopped ? RunCode.STEP_OVERDUE : RunCode.STEP_STALLED;
+        if (outcome instanceof Outcome.Waiting waiting && hasStopped) {
+            return waiting.addCondition(RunCode.STEP_OVERDUE
+                            .toCondition(state.reason())
+                            .withEffect(Effect.NEED_PERSON)
+                            .withRemedy("Check the webhook's receiver, and use `convoy retry` to call it again."))
+                    .conditions();
+        }
+        if (outcome instanceof Outcome.Waiting waiting && (needsAttention || attempt.stalled())) {
+            RunCode code = needsAttention ? RunCode.STEP_OVERDUE : RunCode.STEP_STALLED;
             return waiting.addCondition(code.toCondition(state.reason())).conditions();
         }
         return outcome.conditions();
@@ -65,9 +85,7 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
             return settleDone(claimedStep, done, now);
         }
         if (outcome instanceof Outcome.Waiting waiting) {
-            return waiting.suspendsTimeLimit()
-                    ? waitWithoutLimit(claimedStep, waiting.progress(), waiting.checkAgainAfter(), now)
-                    : settleWaiting(claimedStep, waiting, now);
+            return settleWaiting(claimedStep, waiting, now);
         }
         if (outcome instanceof Outcome.Blocked blocked) {
             return settle(claimedStep, blocked.toNeedsOperator(), policy, now);
@@ -104,13 +122,15 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     }
 
     /**
-     * Schedules the next poll of a step that is in progress. A step that exceeds its time limit stops the run, unless
-     * it still makes measurable progress.
+     * Schedules the next poll of a step that is in progress. A step that exceeds its time limit calls an operator,
+     * unless it still makes measurable progress. It is polled further, because its work may still end.
      */
     private static Settlement settleWaiting(ClaimedStep claimedStep, Outcome.Waiting waiting, Instant now) {
         Attempt attempt = claimedStep.attempt().withProgress(waiting.progress(), now);
         attempt = attempt.withFailureCounters(attempt.setbacks().resumeClock(now));
-        if (attempt.findGateClosure().isPresent()
+        if (waiting.suspendsTimeLimit()) {
+            attempt = attempt.withFailureCounters(attempt.setbacks().suspendClock(now));
+        } else if (attempt.findGateClosure().isPresent()
                 || claimedStep.attempt().findGateClosure().isPresent()) {
             // The time limit is meant for the step's own work, which has to wait while its gate is closed.
             attempt = attempt.withFailureCounters(attempt.setbacks().restartClock(now));
@@ -124,56 +144,103 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
 
     private static Settlement settleWaiting(
             ClaimedStep claimedStep, Attempt attempt, Outcome.Waiting waiting, Instant now) {
-        Duration elapsed = Duration.between(attempt.setbacks().timeLimitStart(attempt.startedAt()), now);
-        boolean isOverdue = elapsed.compareTo(claimedStep.plannedStep().limit()) > 0;
-        Optional<Duration> remaining =
-                isOverdue ? RemainingTimeEstimate.estimate(claimedStep.plannedStep(), attempt, now) : Optional.empty();
-        if (isOverdue && remaining.isEmpty()) {
-            String reason = "Step " + claimedStep.plannedStep().id() + " has taken " + DurationText.format(elapsed)
-                    + "; its limit is "
-                    + DurationText.format(claimedStep.plannedStep().limit())
-                    + ". The operation continues on the cluster. Last seen: "
-                    + waiting.progress().detail() + ". Retry to keep watching, or roll back";
-            Attempt failedAttempt =
-                    attempt.withFailureCounters(FailureCounters.NONE).withResult(Result.FAILED, List.of(reason), now);
-            return new Settlement(
-                    activeState(claimedStep).needsAttention(reason), failedAttempt, Optional.of("step.limit"));
-        }
+        PlannedStep step = claimedStep.plannedStep();
         Instant nextPollAt = now.plus(waiting.checkAgainAfter());
-        String detail = waiting.progress().detail()
-                + remaining
-                        .map(remainingTime -> "; " + RemainingTimeEstimate.describe(remainingTime))
-                        .orElse("");
-        return StallDetector.findStallDuration(claimedStep.plannedStep(), attempt, now)
-                .map(stalledFor -> settleStalled(claimedStep, attempt, nextPollAt, detail, stalledFor))
-                .orElseGet(() ->
-                        new Settlement(activeState(claimedStep).waits(nextPollAt, detail), attempt, Optional.empty()));
+        String detail = waiting.progress().detail();
+        Duration elapsed = Duration.between(attempt.setbacks().timeLimitStart(attempt.startedAt()), now);
+        FailureCounters counters = attempt.setbacks().withAttention(false);
+        if (elapsed.compareTo(step.limit()) > 0) {
+            Optional<Duration> remaining = RemainingTimeEstimate.estimate(step, attempt, now);
+            if (remaining.isPresent()) {
+                detail += "; " + RemainingTimeEstimate.describe(remaining.get());
+            } else if (hasKnownFault(claimedStep)) {
+                counters = counters.restartClock(now);
+            } else {
+                String reason = "Step " + step.id() + " has taken " + DurationText.format(elapsed) + "; its limit is "
+                        + DurationText.format(step.limit()) + ". Last seen: "
+                        + waiting.progress().describeUnfinished();
+                // A cutover webhook moves clients, and its protocol promises that the calls end at the limit.
+                return claimedStep
+                                .direction()
+                                .selectStep(step)
+                                .filter(GeneralStep.Webhook.class::isInstance)
+                                .isPresent()
+                        ? new Settlement(
+                                activeState(claimedStep).needsAttention(reason),
+                                attempt.withFailureCounters(FailureCounters.NONE)
+                                        .withResult(Result.FAILED, List.of(reason), now),
+                                Optional.of("step.limit"))
+                        : callOperator(claimedStep, attempt, nextPollAt, reason);
+            }
+        }
+        Attempt updated = attempt.withFailureCounters(counters);
+        Optional<Duration> stall = StallDetector.findStallDuration(step, updated, now);
+        if (stall.isEmpty()) {
+            return new Settlement(activeState(claimedStep).waits(nextPollAt, detail), updated, Optional.empty());
+        }
+        String reason = "No progress for " + DurationText.format(stall.get().truncatedTo(ChronoUnit.MINUTES)) + ": "
+                + waiting.progress().describeUnfinished();
+        return new Settlement(
+                activeState(claimedStep).waits(nextPollAt, reason),
+                updated.markStalled(),
+                Optional.of("step.stalled").filter(action -> !updated.stalled()));
     }
 
-    /** Keeps polling a stalled step, and reports the stall only once. */
-    private static Settlement settleStalled(
-            ClaimedStep claimedStep, Attempt attempt, Instant nextPollAt, String detail, Duration stalledFor) {
-        String reason =
-                "No progress for " + DurationText.format(stalledFor.truncatedTo(ChronoUnit.MINUTES)) + ": " + detail;
-        Optional<String> auditAction = attempt.stalled() ? Optional.empty() : Optional.of("step.stalled");
-        return new Settlement(activeState(claimedStep).waits(nextPollAt, reason), attempt.markStalled(), auditAction);
+    /** Reports once that the step needs attention, and keeps polling it. */
+    private static Settlement callOperator(
+            ClaimedStep claimedStep, Attempt attempt, Instant nextPollAt, String reason) {
+        return new Settlement(
+                activeState(claimedStep).waits(nextPollAt, reason),
+                attempt.withFailureCounters(attempt.setbacks().withAttention(true)),
+                Optional.of(OVERDUE).filter(action -> !attempt.setbacks().needsAttention()));
     }
 
+    /** Returns the notes of the audit entry. An open attempt has none of its own. */
+    List<String> listAuditNotes() {
+        return auditAction.equals(Optional.of(OVERDUE)) ? List.of(state.reason()) : attempt.notes();
+    }
+
+    /** Repeats a failed poll for as long as it takes, because it says nothing about the work on the cluster. */
     private static Settlement settlePollFailure(
             ClaimedStep claimedStep, String reason, RetryPolicy policy, Instant now) {
-        FailureCounters failureCounters = claimedStep.attempt().setbacks().withFailedPoll();
-        return policy.delayAfter(failureCounters.looks())
-                .map(delay -> new Settlement(
-                        activeState(claimedStep)
-                                .waits(now.plus(delay), reason + describeRetry(delay, failureCounters.looks(), policy)),
-                        claimedStep.attempt().withFailureCounters(failureCounters),
-                        Optional.empty()))
-                .orElseGet(() -> giveUp(claimedStep, reason, now));
+        FailureCounters counters = claimedStep.attempt().setbacks().withFailedPoll(now);
+        Attempt attempt = claimedStep
+                .attempt()
+                .withFailureCounters(counters)
+                .excludeTime(Duration.between(claimedStep.run().changedAt(), now));
+        Duration delay = Collections.min(List.of(policy.backoff().delayAfter(counters.looks()), LONGEST_POLL_DELAY));
+        String text = reason + "; next try in " + delay.toSeconds() + " s";
+        Duration tolerated = ClientDowntime.findAt(
+                                claimedStep.plan().steps(),
+                                activeState(claimedStep).step())
+                        .isPresent()
+                ? Duration.ofMinutes(1)
+                : TOLERATED_FAILURE;
+        return now.isBefore(counters.failingSince().orElseThrow().plus(tolerated))
+                ? new Settlement(activeState(claimedStep).waits(now.plus(delay), text), attempt, Optional.empty())
+                : callOperator(claimedStep, attempt, now.plus(delay), text);
+    }
+
+    /** Returns whether the network monitor reports an outage. It calls the operator itself, and the step cannot be blamed meanwhile. */
+    private static boolean hasKnownFault(ClaimedStep claimedStep) {
+        return !NetworkStatus.listConfirmed(claimedStep.notes()).isEmpty();
     }
 
     private static Settlement settleFailure(
             ClaimedStep claimedStep, Outcome.Failed failed, RetryPolicy policy, Instant now) {
         Attempt attempt = claimedStep.attempt();
+        if (failed.retryable() && hasKnownFault(claimedStep)) {
+            Duration delay = policy.backoff().delayAfter(attempt.number());
+            return new Settlement(
+                    activeState(claimedStep)
+                            .waits(
+                                    now.plus(delay),
+                                    "Attempt " + attempt.number() + " failed during an outage: " + failed.reason()
+                                            + "; next try in " + delay.toSeconds() + " s"),
+                    attempt.withFailureCounters(attempt.setbacks().resetForRetry())
+                            .withResult(Result.FAILED, List.of(failed.reason()), now),
+                    Optional.of("step.failed"));
+        }
         FailureCounters failureCounters = attempt.setbacks()
                 .resumeClock(now)
                 .withFailedAttempt(progressFraction(attempt), memoryDigest(claimedStep), attempt.startedAt());

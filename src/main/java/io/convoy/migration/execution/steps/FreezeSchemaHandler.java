@@ -25,7 +25,7 @@ class FreezeSchemaHandler implements StatelessHandler<FreezeSchema> {
 
     @Override
     public Outcome advance(FreezeSchema step, StepContext context) {
-        String reason = "Run " + context.run() + " streams data to " + step.datacenters();
+        String reason = "Run " + context.run() + " streams data to a new datacenter";
         FreezeProgress progress = freezes.advance(context.cluster(), context.run(), reason);
         return progress.isComplete()
                 ? Outcome.done(progress.describe())

@@ -17,4 +17,9 @@ public record Undo(Optional<Step> step, String why) {
     public static Undo none(String why) {
         return new Undo(Optional.empty(), why);
     }
+
+    /** Returns the first sentence of its effect, as a title. */
+    public String summarize() {
+        return why.replaceFirst("(?s)\\.( .*)?$", "");
+    }
 }

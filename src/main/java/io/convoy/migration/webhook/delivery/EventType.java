@@ -8,7 +8,7 @@ import java.util.Locale;
 public enum EventType {
     RUN_STARTED("run.started"),
     RUN_PAUSED("run.paused"),
-    RUN_NEEDS_ATTENTION("step.gave-up step.limit run.needs_attention"),
+    RUN_NEEDS_ATTENTION("step.gave-up step.limit step.overdue run.needs_attention"),
     RUN_SUCCEEDED("step.done.last"),
     RUN_ROLLED_BACK("step.undone.last run.rolled_back"),
     RUN_ABANDONED("run.abandoned"),

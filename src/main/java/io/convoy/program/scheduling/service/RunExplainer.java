@@ -80,7 +80,7 @@ final class RunExplainer {
      *
      * @param step the current step; empty if the stored plan cannot be parsed or the run has ended
      * @param withholdReason why that step must wait, such as an operator's hold or a closed maintenance window
-     * @param faults the diagnosed faults of the network, which come first, as do their remedies
+     * @param faults the diagnosed faults of the network, which come first unless stopped clients wait for their start
      */
     static Explanation explain(
             Run run, Optional<StepReport> step, Optional<WithholdReason> withholdReason, List<NetworkFault> faults) {
@@ -92,6 +92,22 @@ final class RunExplainer {
             return state;
         }
         String diagnosis = faults.stream().map(NetworkFault::description).collect(Collectors.joining(". "));
+        if (run.conditions().asksToStartClients()) {
+            String repairs =
+                    faults.stream().map(NetworkFault::remedy).distinct().collect(Collectors.joining(". "));
+            return Explanation.of(
+                    run.cluster(),
+                    false,
+                    state.keptBy().orElse(""),
+                    new Reason(
+                            state.text() + ". " + diagnosis,
+                            "Start the clients first"
+                                    + state.remedy()
+                                            .map(remedy -> ": " + remedy)
+                                            .orElse("") + ". Afterwards: " + repairs),
+                    Optional.empty(),
+                    state.instructions());
+        }
         String remedies = Stream.concat(
                         faults.stream().map(NetworkFault::remedy),
                         state.remedy().map(remedy -> "For the run: " + remedy).stream())
@@ -142,7 +158,7 @@ final class RunExplainer {
         boolean isRollingBack = run.state().currentDirection() == RunState.Direction.BACK;
         String stepDescription = step.map(stepReport -> (isRollingBack ? "the undo of step " : "step ")
                         + stepReport.planned().id() + ", "
-                        + stepReport.planned().title())
+                        + run.state().currentDirection().selectTitle(stepReport.planned()))
                 .orElse("its first step");
         Optional<Step> currentStep =
                 step.flatMap(stepReport -> run.state().currentDirection().selectStep(stepReport.planned()));
@@ -159,7 +175,11 @@ final class RunExplainer {
                     "It waits at " + stepDescription,
                     run.conditions().findApplicationTrouble().isPresent()
                             ? ""
-                            : "convoy answer " + cluster + stepArgument + " says yes",
+                            : "convoy answer " + cluster + stepArgument + " says yes"
+                                    + request.flatMap(OperatorRequest::question)
+                                            .filter(question -> !reasonSuffix.contains(question))
+                                            .map(question -> " to: " + question)
+                                            .orElse(""),
                     request);
         }
 

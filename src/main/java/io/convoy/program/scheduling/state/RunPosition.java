@@ -33,7 +33,7 @@ public record RunPosition(int step, int steps, String phase, String title, doubl
                 state.step() + 1,
                 steps.size(),
                 current.planned().phase(),
-                current.planned().title(),
+                state.direction().selectTitle(current.planned()),
                 done / steps.stream().mapToDouble(RunPosition::weightOf).sum());
     }
 

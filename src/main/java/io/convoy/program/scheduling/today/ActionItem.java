@@ -8,6 +8,7 @@ import io.convoy.program.rules.model.ProgramMember;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Something that needs an operator's action.
@@ -109,5 +110,11 @@ public record ActionItem(
 
     public Kind kind() {
         return remedy.kind();
+    }
+
+    /** Returns whether this is the question of one of these runs, which wait for the start of their stopped clients. */
+    boolean startsClientsOf(Set<RunId> runs) {
+        return (remedy == Remedy.ANSWER_GATE || remedy == Remedy.WORK_ON_NODES)
+                && run.filter(runs::contains).isPresent();
     }
 }

@@ -2,7 +2,9 @@ package io.convoy.program.scheduling.today;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.DurationText;
+import io.convoy.common.base.RunId;
 import io.convoy.common.database.DatabaseClock;
+import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.webhook.subscriptions.ForbiddenSubscribers;
 import io.convoy.migration.webhook.subscriptions.SubscriberReport;
 import io.convoy.migration.webhook.subscriptions.Subscribers;
@@ -12,6 +14,7 @@ import io.convoy.program.scheduling.service.ProgramSchedule;
 import io.convoy.program.scheduling.state.FleetStatus;
 import io.convoy.program.scheduling.state.MigrationStatus;
 import io.convoy.program.scheduling.state.MigrationStatusService;
+import io.convoy.program.scheduling.state.RunStatus;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -20,7 +23,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +60,7 @@ public class ActionItemService {
      * The open action items, with the number of clusters in each migration state.
      *
      * @param clusters the visible clusters that are in a wave, in the migration program's order
-     * @param items failures first and routine work last; within these, the item for which most clusters wait first
+     * @param items the start of stopped clients first, then failures, and routine work last; within these, the item for which most clusters wait first
      * @param fleet the snapshot of the whole fleet from which the items were derived
      */
     public record ActionItemList(
@@ -76,6 +81,11 @@ public class ActionItemService {
     public ActionItemList listActionItems(Predicate<ClusterName> isVisible, ProgramSchedule schedule) {
         FleetStatus fleet = statuses.readAll();
         Map<String, String> secretProblems = forbiddenSubscribers.describeAll();
+        Set<RunId> awaitingStart = fleet.activeRuns().stream()
+                .map(RunStatus::run)
+                .filter(run -> run.conditions().asksToStartClients())
+                .map(Run::id)
+                .collect(Collectors.toSet());
         List<ActionItem> items = Stream.of(
                         MigrationActionItems.listItems(fleet),
                         schedule.listMissedCutovers().stream().map(ActionItemService::createCutoverItem),
@@ -88,8 +98,8 @@ public class ActionItemService {
                                                 report, Optional.ofNullable(secretProblems.get(report.receiver())))
                                                 .stream()))
                 .flatMap(stream -> stream)
-                .sorted(Comparator.comparingInt(
-                                (ActionItem item) -> item.remedy().rank())
+                .sorted(Comparator.comparing((ActionItem item) -> !item.startsClientsOf(awaitingStart))
+                        .thenComparingInt(item -> item.remedy().rank())
                         .thenComparing(ActionItem::blockedWork, Comparator.reverseOrder())
                         .thenComparing(ActionItem::kind))
                 .toList();

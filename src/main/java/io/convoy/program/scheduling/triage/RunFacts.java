@@ -1,7 +1,9 @@
 package io.convoy.program.scheduling.triage;
 
+import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.ConditionCode;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.condition.MonitorCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
@@ -17,12 +19,20 @@ import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.RunReport.StepReport;
+import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.PlanOutline;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What is stored about a run that is at a step.
@@ -55,7 +65,7 @@ record RunFacts(
         if (areClientsDown()) {
             found.add(MonitorCode.CLIENTS_STOPPED
                     .toCondition("The run has asked clients to stop, and they are not confirmed as started again.")
-                    .withCertainty(Condition.Certainty.OBSERVED));
+                    .withCertainty(isStopConfirmed() ? Condition.Certainty.OBSERVED : Condition.Certainty.POSSIBLE));
         }
         notes.find(LostServers.KEY).map(LostServers::toConditions).ifPresent(found::addAll);
         latency.flatMap(LatencyTrend::findCondition).ifPresent(found::add);
@@ -97,11 +107,53 @@ record RunFacts(
                 .equals(Optional.of(Attempt.Result.FAILED));
     }
 
-    private boolean areClientsDown() {
+    boolean areClientsDown() {
         return ClientDowntime.findAt(listPlannedSteps(), state().step())
                 .filter(downtime -> downtime.isUnderWay(
                         state().step(), state().direction(), currentStep().attempts()))
                 .isPresent();
+    }
+
+    /** Returns whether the owners' latest answer in this downtime has confirmed a stop. A stopped service alone need not harm clients. */
+    private boolean isStopConfirmed() {
+        ClientDowntime downtime =
+                ClientDowntime.findAt(listPlannedSteps(), state().step()).orElseThrow();
+        Map<Attempt, Boolean> isStopByAnswer = new HashMap<>();
+        for (StepReport report : steps.subList(downtime.stop(), downtime.start() + 1)) {
+            ClientGate.ofStep(report.planned())
+                    .filter(gate -> gate.step() instanceof GeneralStep)
+                    .ifPresent(gate -> report.attempts().stream()
+                            .filter(Attempt::isDone)
+                            .forEach(attempt -> isStopByAnswer.put(
+                                    attempt,
+                                    (gate.action() == ClientGate.Action.STOP)
+                                            == (attempt.direction() == RunState.Direction.FORWARD))));
+        }
+        // After a cancelled downtime, the stop step's latest attempt may be the clients' return.
+        boolean asksToStop = state().direction() == RunState.Direction.FORWARD
+                && state().step() == downtime.stop()
+                && !run.conditions().asksToStartClients();
+        return !asksToStop
+                && notes.isComplete()
+                && currentStep().answeredAt().isEmpty()
+                && isStopByAnswer.entrySet().stream()
+                        .max(Map.Entry.comparingByKey(Comparator.comparing(Attempt::startedAt)))
+                        .map(Map.Entry::getValue)
+                        .orElse(false);
+    }
+
+    /** Until clients are asked to move, they use only the source, so a broken mirror only delays the move. */
+    Condition limitConcern(Condition condition) {
+        boolean isOfMirror = Stream.of(
+                        KafkaCode.MIRROR_REFUSED, KafkaCode.MIRROR_UNHEALTHY, KafkaCode.MIRROR_WORKERS_AWAITED)
+                .anyMatch(condition::hasCode);
+        return isOfMirror
+                        && notes.isComplete()
+                        && state().direction() == RunState.Direction.FORWARD
+                        && !PlanOutline.of(listPlannedSteps())
+                                .hasBefore(StepTrait.Flag.ASKS_CLIENTS, state().step() + 1)
+                ? condition.withConcern(Concern.SCHEDULE)
+                : condition;
     }
 
     private boolean isInUninterruptibleStep() {

@@ -9,6 +9,7 @@ import io.convoy.common.base.Texts;
 import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.MonitorCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.FollowUp;
 import io.convoy.migration.execution.notes.NetworkStatus;
@@ -39,6 +40,7 @@ public final class RunSignals {
         this.facts = facts;
         this.conditions = VisibleConditions.list(facts.run(), facts.notes(), facts.deriveConditions(), reader).stream()
                 .filter(condition -> !facts.isAnswered(condition))
+                .map(facts::limitConcern)
                 .toList();
         this.haveServersPassed = NetworkStatus.hasPassedRecently(facts.notes(), facts.now());
     }
@@ -79,8 +81,15 @@ public final class RunSignals {
         if (clients == YES) {
             return NO.because("Clients are affected now.");
         }
+        if (facts.areClientsDown() || conditions.stream().anyMatch(Condition::asksToStartClients)) {
+            return NO.because("Clients may be stopped.");
+        }
+        if (conditions.stream().anyMatch(condition -> condition.hasCode(MonitorCode.CLIENTS_STARVING))) {
+            return NO.because("Consumers that have moved may get no records.");
+        }
         if (conditions.stream().anyMatch(condition -> condition.concern() == Concern.CLIENTS_AND_DATA)) {
-            return NO.because("Both clients and data are in danger until this is corrected.");
+            return NO.because(
+                    "Convoy has measured no harm, but harm to clients and data is possible until this is corrected.");
         }
         if (conditions.stream()
                 .anyMatch(condition -> condition.concern().includesData() && condition.effect() != Effect.WAIT)) {

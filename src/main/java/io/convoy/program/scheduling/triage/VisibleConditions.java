@@ -4,6 +4,8 @@ import io.convoy.common.base.StoredReasons;
 import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.MonitorCode;
+import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -18,9 +20,12 @@ public final class VisibleConditions {
     static final String UNNAMED_HEALTH_CHECK = "A health check of this cluster is failing or recovering.";
 
     private static final Comparator<Condition> BY_URGENCY = Comparator.comparing(
-                    (Condition condition) -> condition.concern() == Concern.SCHEDULE)
+                    (Condition condition) -> !condition.asksToStartClients())
+            .thenComparing(condition -> condition.concern() == Concern.SCHEDULE)
             .thenComparing(condition -> condition.concern() == Concern.UNKNOWN)
-            .thenComparing(Condition::certainty);
+            .thenComparing(Condition::certainty)
+            .thenComparing(condition -> !condition.hasCode(MonitorCode.CLIENTS_STARVING))
+            .thenComparing(condition -> !condition.hasCode(MonitorCode.CLIENTS_STOPPED));
 
     private VisibleConditions() {}
 
@@ -36,11 +41,23 @@ public final class VisibleConditions {
         List<Condition> faults = NetworkStatus.listConfirmed(notes).stream()
                 .map(sighting -> sighting.fault().toCondition())
                 .toList();
-        return Stream.of(faults, run.conditions().list(), derived)
+        return Stream.of(faults, listCurrent(run), derived)
                 .flatMap(List::stream)
                 .map(condition -> reader == Condition.Audience.FLEET ? condition : hideOtherClusters(condition))
                 .distinct()
                 .sorted(BY_URGENCY)
+                .toList();
+    }
+
+    /** A resting run does not repeat its step's observations, so only the network check says which nodes are down then. */
+    private static List<Condition> listCurrent(Run run) {
+        RunConditions conditions = run.conditions();
+        boolean isResting = !run.state().isDriven()
+                || !conditions.listFrom(RunConditions.Source.ADMISSION).isEmpty();
+        return conditions.list().stream()
+                .filter(condition -> !(isResting
+                        && condition.hasCode(RunCode.NODES_DOWN)
+                        && conditions.listFrom(RunConditions.Source.STEP).contains(condition)))
                 .toList();
     }
 

@@ -53,8 +53,13 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
         RunReport.StepReport report = steps.get(active.step());
         StepId id = report.planned().id();
         RunState.Direction direction = active.direction();
-        if (state instanceof RunState.NeedsAttention) {
-            return Optional.of(new RunWait(Need.REPAIR, id, direction, firstLine(state.reason()), ""));
+        if (state instanceof RunState.NeedsAttention
+                || report.attempts().stream()
+                        .anyMatch(attempt -> attempt.direction() == direction
+                                && attempt.isOpen()
+                                && !attempt.wasInterrupted()
+                                && attempt.setbacks().needsAttention())) {
+            return Optional.of(new RunWait(Need.REPAIR, id, direction, firstLine(report.findReason(state)), ""));
         }
         Optional<String> question = direction
                 .selectStep(report.planned())

@@ -117,7 +117,7 @@ record RunPageView(
                 .filter(gateStep -> run.state().isDriven())
                 .map(gateStep -> new GateQuestion(
                         currentStep.planned().id().value(),
-                        currentStep.planned().title(),
+                        run.state().currentDirection().selectTitle(currentStep.planned()),
                         textOf(gateStep),
                         isRollingBack
                                 ? currentStep.planned().undo().why()

@@ -54,7 +54,7 @@ class ApplicationConditionsTest {
         rig.move("mail", "orders", OLD, NEW);
         triage.findFaults(60, STALL);
 
-        assertThat(triage.assess()).containsExactly(YES, UNKNOWN, NO);
+        assertThat(triage.assess()).containsExactly(POSSIBLY, UNKNOWN, NO);
         assertThat(describeClients()).contains("mail");
     }
 

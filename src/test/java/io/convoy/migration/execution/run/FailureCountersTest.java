@@ -13,10 +13,11 @@ class FailureCountersTest {
 
     @Test
     void failedPollsAreCountedUntilOneSucceeds() {
-        FailureCounters two = FailureCounters.NONE.withFailedPoll().withFailedPoll();
+        FailureCounters two = FailureCounters.NONE.withFailedPoll(Instant.EPOCH).withFailedPoll(Instant.EPOCH);
 
         assertThat(two.looks()).isEqualTo(2);
-        assertThat(two.withSuccessfulPoll().withFailedPoll().looks()).isEqualTo(1);
+        assertThat(two.withSuccessfulPoll().withFailedPoll(Instant.EPOCH).looks())
+                .isEqualTo(1);
     }
 
     @Test

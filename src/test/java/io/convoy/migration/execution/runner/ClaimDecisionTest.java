@@ -58,13 +58,36 @@ class ClaimDecisionTest {
                     planned("030-point", new PointOfNoReturn("No way back."), Undo.none("It is one.")),
                     planned("040-last", new Gate("Well?"), Undo.none("Too late."))));
 
+    private static final Run WAITING_RUN = new Run(
+            RunId.random(),
+            PLAN.cluster(),
+            "pilot",
+            1,
+            Digest.of("plan"),
+            new RunState.Waiting(GATE, Direction.FORWARD, NOON.plusSeconds(5), "works"),
+            7,
+            NOON,
+            NOON,
+            new Actor("ada"));
+
+    @Test
+    void theTimeInWhichConvoyWasDownCountsNeitherAgainstTheLimitNorAsAStall() {
+        ClaimContext seen = prospect(GATE, Direction.FORWARD, true, List.of(), Optional.empty());
+        Instant start = seen.previousAttempts().get(0).startedAt();
+
+        Attempt attempt = seen.currentOrNextAttempt(WAITING_RUN, 8, NOON.plusSeconds(5 + 2_400));
+
+        assertThat(attempt.setbacks().timeLimitStart(start)).isEqualTo(start.plusSeconds(2_400));
+        assertThat(attempt.movedAt()).isEqualTo(start.plusSeconds(2_400));
+    }
+
     @Test
     void theHandlerIsCalledWhenNothingBlocksTheStep() {
         ClaimDecision claim = decide(new RunState.Pending(), NOTHING, fresh(GATE));
 
         assertThat(claim).isInstanceOfSatisfying(ClaimDecision.CallHandler.class, call -> {
             assertThat(call.context().isFirstAttemptOfRun()).isTrue();
-            assertThat(call.context().currentOrNextAttempt(7, NOON))
+            assertThat(call.context().currentOrNextAttempt(WAITING_RUN, 7, NOON))
                     .isEqualTo(Attempt.begin(PLAN.steps().get(GATE).id(), Direction.FORWARD, 1, 7, NOON));
         });
     }
@@ -74,9 +97,9 @@ class ClaimDecisionTest {
         ClaimContext seen = prospect(GATE, Direction.FORWARD, true, List.of(), Optional.empty());
 
         assertThat(seen.isFirstAttemptOfRun()).isFalse();
-        assertThat(seen.currentOrNextAttempt(5, NOON.plusSeconds(9)))
+        assertThat(seen.currentOrNextAttempt(WAITING_RUN, 5, NOON.plusSeconds(9)))
                 .isEqualTo(seen.previousAttempts().get(0).withEpoch(5));
-        assertThat(seen.currentOrNextAttempt(70, NOON.plusSeconds(9)))
+        assertThat(seen.currentOrNextAttempt(WAITING_RUN, 70, NOON.plusSeconds(9)))
                 .as("other writes to the run do not restart the time limit")
                 .isEqualTo(seen.previousAttempts().get(0).withEpoch(70));
     }

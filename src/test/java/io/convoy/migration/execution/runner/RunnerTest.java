@@ -168,8 +168,7 @@ class RunnerTest {
 
         rig.pollOnce();
 
-        assertThat(rig.state().reason())
-                .isEqualTo("IllegalStateException: no node answers; next try in 5 s (attempt 2 of 5)");
+        assertThat(rig.state().reason()).isEqualTo("IllegalStateException: no node answers; next try in 5 s");
         rig.pollUntilIdle();
         assertThat(rig.listAttempts("first", Direction.FORWARD))
                 .extracting(Attempt::result)
@@ -184,21 +183,38 @@ class RunnerTest {
     }
 
     @Test
-    void aStepThatExceedsItsTimeLimitNeedsAttention() {
-        rig.scripts.scriptOutcomes("first", waitingOutcome(), waitingOutcome());
+    void anOverdueStepIsReportedAndARetryGivesItANewLimit() {
+        rig.scripts.scriptOutcomes("first", waitForTheWholeLimit(), waitingOutcome(), waitingOutcome());
         rig.pollOnce();
 
         rig.clock.advance(RunRig.STEP_TIMEOUT.plusSeconds(1));
         rig.pollOnce();
+        assertThat(rig.state()).isInstanceOfSatisfying(RunState.Waiting.class, waiting -> assertThat(waiting.reason())
+                .contains("its limit is"));
 
-        assertThat(rig.state())
-                .isInstanceOfSatisfying(RunState.NeedsAttention.class, stands -> assertThat(stands.reason())
-                        .contains("its limit is"));
+        rig.sendCommand(runs -> runs.retry(rig.run, ANN));
+        rig.pollOnce();
+        assertThat(rig.state().reason()).isEqualTo("under way");
+    }
+
+    @Test
+    void theTimeInWhichConvoyWasDownDoesNotUseUpTheTimeLimit() {
+        rig.scripts.scriptOutcomes("first", waitingOutcome(), waitingOutcome());
+        rig.pollOnce();
+
+        rig.clock.advance(RunRig.STEP_TIMEOUT.multipliedBy(3));
+        rig.pollOnce();
+
+        assertThat(rig.state().reason()).isEqualTo("under way");
+    }
+
+    private static Outcome waitForTheWholeLimit() {
+        return Outcome.waiting("under way", RunRig.STEP_TIMEOUT);
     }
 
     @Test
     void aPauseDoesNotUseUpTheTimeLimit() {
-        rig.scripts.scriptOutcomes("first", waitingOutcome(), waitingOutcome(), waitingOutcome());
+        rig.scripts.scriptOutcomes("first", waitingOutcome(), waitForTheWholeLimit(), waitingOutcome());
         rig.pollOnce();
         rig.sendCommand(runs -> runs.pause(rig.run, ANN));
         rig.pollOnce();
@@ -206,11 +222,11 @@ class RunnerTest {
         rig.sendCommand(runs -> runs.resume(rig.run, ANN));
 
         rig.pollOnce();
-        assertThat(rig.state()).isInstanceOf(RunState.Waiting.class);
+        assertThat(rig.state().reason()).isEqualTo("under way");
 
         rig.clock.advance(RunRig.STEP_TIMEOUT.plusSeconds(1));
         rig.pollOnce();
-        assertThat(rig.state()).isInstanceOf(RunState.NeedsAttention.class);
+        assertThat(rig.state().reason()).contains("its limit is");
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -26,8 +28,10 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Undo;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class SettlementTest {
@@ -61,10 +65,18 @@ class SettlementTest {
     }
 
     @Test
-    void waitingBeyondTheStepsLimitNeedsAttention() {
+    void anOverdueStepCallsTheOperatorOnceAndIsPolledFurther() {
         Settlement settlement = settle(0, Outcome.waiting("3 of 9", Duration.ofSeconds(2)), NOON.plusSeconds(61));
 
-        assertThat(settlement.state()).isInstanceOf(RunState.NeedsAttention.class);
+        assertThat(settlement.state()).isInstanceOf(RunState.Waiting.class);
+        assertThat(settlement.auditAction()).contains("step.overdue");
+        assertThat(Settlement.of(
+                                work(settlement.attempt(), Optional.empty()),
+                                Outcome.waiting("4 of 9", Duration.ZERO),
+                                TWICE,
+                                NOON.plusSeconds(63))
+                        .auditAction())
+                .isEmpty();
         assertThat(settlement.state().reason()).contains("limit is 1 min").contains("3 of 9");
     }
 
@@ -136,11 +148,47 @@ class SettlementTest {
     }
 
     @Test
+    void failedPollsNeverStopTheRunAndCallTheOperatorOnceAfterFiveMinutes() {
+        Outcome timeout = new Outcome.PollFailed("timeout");
+        Settlement settlement = settle(0, timeout, NOON);
+        List<Integer> calledAt = new ArrayList<>();
+        for (int minute = 1; minute < 600; minute++) {
+            Instant now = NOON.plus(Duration.ofMinutes(minute));
+            settlement = Settlement.of(work(settlement.attempt(), Optional.empty()), timeout, TWICE, now);
+            assertThat(((RunState.Waiting) settlement.state()).until()).isBeforeOrEqualTo(now.plusSeconds(15));
+            if (settlement.auditAction().isPresent()) {
+                calledAt.add(minute);
+            }
+        }
+
+        assertThat(calledAt).containsExactly(5);
+        assertThat(settlement.listConditions(timeout))
+                .extracting(Condition::effect)
+                .containsExactly(Effect.WARN);
+    }
+
+    @Test
+    void aPassThatStandsStillIsReportedWithItsNodesAlthoughItHasNoTimeLimit() {
+        Outcome pass = new Outcome.Waiting(
+                Progress.of("pulls", 0.5, List.of(new Progress.Part("127.0.2.1", "repairs", OptionalDouble.empty()))),
+                Duration.ZERO,
+                true);
+
+        Settlement stalled = Settlement.of(
+                work(settle(0, pass, NOON).attempt(), Optional.empty()),
+                pass,
+                TWICE,
+                NOON.plus(Duration.ofMinutes(41)));
+
+        assertThat(stalled.listConditions(pass)).singleElement().asString().contains("STEP_STALLED", "127.0.2.1");
+    }
+
+    @Test
     void workHasNoConditionUntilItIsOverdue() {
         Outcome work = Outcome.waiting("3 of 9", Duration.ZERO);
 
         assertThat(describeConditions(work, NOON)).isEmpty();
-        assertThat(describeConditions(work, NOON.plusSeconds(61))).containsExactly("STEP_OVERDUE NEED_PERSON UNKNOWN");
+        assertThat(describeConditions(work, NOON.plusSeconds(61))).containsExactly("STEP_OVERDUE WARN UNKNOWN");
     }
 
     @Test
@@ -179,8 +227,8 @@ class SettlementTest {
         Settlement soon = Settlement.of(work(compared, Optional.empty()), altering, TWICE, NOON.plusSeconds(901));
         Settlement late = Settlement.of(work(soon.attempt(), Optional.empty()), altering, TWICE, NOON.plusSeconds(962));
 
-        assertThat(soon.state()).isInstanceOf(RunState.Waiting.class);
-        assertThat(late.state()).isInstanceOf(RunState.NeedsAttention.class);
+        assertThat(soon.auditAction()).isEmpty();
+        assertThat(late.auditAction()).contains("step.overdue");
     }
 
     @Test

@@ -7,7 +7,9 @@ import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
+import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -189,7 +191,7 @@ class RunExplainerTest {
         PlannedStep hints =
                 SamplePlans.step("010-hints", new CassandraStep.DeliverHints("dc_old"), Undo.none("It only waits."));
         Attempt young = Attempt.begin(hints.id(), Direction.FORWARD, 1, 0, NOW.minusSeconds(5))
-                .withFailureCounters(FailureCounters.NONE.withFailedPoll());
+                .withFailureCounters(FailureCounters.NONE.withFailedPoll(Instant.EPOCH));
         Attempt done = Attempt.begin(hints.id(), Direction.FORWARD, 1, 0, NOW.minusSeconds(90))
                 .withResult(Attempt.Result.DONE, List.of(), NOW);
 
@@ -214,6 +216,21 @@ class RunExplainerTest {
 
         assertThat(why.keptBy()).contains("PORT_CLOSED");
         assertThat(why.reason()).containsSubsequence("Port 7000 is closed", "timed out", "Open it", "override");
+    }
+
+    @Test
+    void theStartOfStoppedClientsComesBeforeTheRepairOfANode() {
+        NetworkFault fault = new NetworkFault(NetworkFault.Kind.NODE_DOWN, "A node is down", "Start the machine", "");
+        Run run = run(new RunState.Waiting(0, Direction.FORWARD, NOW, "Have the clients started?"))
+                .withConditions(
+                        RunConditions.Source.STEP,
+                        List.of(RunCode.ANSWER_AWAITED.toCondition("asks").withConcern(Concern.CLIENTS)),
+                        NOW);
+
+        assertThat(RunExplainer.explain(run, Optional.empty(), Optional.empty(), List.of(fault))
+                        .reason())
+                .containsSubsequence(
+                        "Have the clients started?", "A node is down", "the clients first", "Start the machine");
     }
 
     @Test

@@ -150,6 +150,13 @@ class RunSignalsTest {
     }
 
     @Test
+    void clientsThatAreOnlyAskedToStopArePossiblyAffected() {
+        rig.state = new RunState.Running(1);
+
+        assertThat(rig.assess()).containsExactly(POSSIBLY, NO, NO);
+    }
+
+    @Test
     void aDowntimeCannotWait() {
         rig.state = new RunState.Running(2);
         assertThat(rig.assess()).containsExactly(YES, NO, NO);

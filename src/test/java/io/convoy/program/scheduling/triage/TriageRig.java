@@ -110,6 +110,9 @@ public final class TriageRig {
 
     private Attempt createAttempt(StepId step) {
         Attempt attempt = Attempt.begin(step, RunState.Direction.FORWARD, 1, 0, NOW);
+        if (step.word().equals("stop-clients") && state.step() > 1) {
+            return attempt.withResult(Attempt.Result.DONE, List.of(), NOW);
+        }
         return hasFailed ? attempt.withResult(Attempt.Result.FAILED, List.of("It failed"), NOW) : attempt;
     }
 
