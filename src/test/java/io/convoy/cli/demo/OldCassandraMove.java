@@ -150,6 +150,8 @@ abstract class OldCassandraMove {
         JsonNode before = rig.awaitUnblockedPlan();
         assertThat(before.at("/plan/findings").toString())
                 .contains("keeps no record of ended streams", "does not list its pending hints");
+        assertThat(before.at("/plan/findings").toString().contains("limit of compactions, which is 16MiB"))
+                .isEqualTo(version.startsWith("3."));
         convoy.approvePlan(before);
         TestJmx.throttleStreamsInMegabits(OLD_NODES, 4);
         convoy.startWave("pilot");

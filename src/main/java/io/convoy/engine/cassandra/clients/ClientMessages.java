@@ -76,7 +76,7 @@ final class ClientMessages {
                 RunCode.NODES_UNREADABLE,
                 "Convoy cannot tell which clients use " + String.join(", ", reasonsByNode.keySet()) + ": "
                         + String.join("; ", reasonsByNode.values())
-                        + ". Restore Convoy's access to the node, or start it. If its machine is gone for good, record that with convoy node lost",
+                        + ". Restore Convoy's access to the node, or start it",
                 ClientCheckIntervals.POLL_INTERVAL);
     }
 }

@@ -13,7 +13,7 @@ import javax.management.ObjectName;
 
 /** A node of Cassandra 3.11, which has no virtual tables and does not keep the results of repairs. */
 final class Cassandra311Node extends Cassandra40Node {
-    private static final ObjectName COMPACTION_MANAGER =
+    static final ObjectName COMPACTION_MANAGER =
             StorageService.toObjectName("org.apache.cassandra.db:type=CompactionManager");
 
     Cassandra311Node(NodeAccess node) {

@@ -6,13 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import javax.management.ObjectName;
 
 /** A node of Cassandra 4.0, which has no virtual tables for streams, repairs and hints. JMX replaces them. */
 class Cassandra40Node extends Cassandra41Node {
-
-    private static final ObjectName REPAIR_POOLS =
-            StorageService.toObjectName("org.apache.cassandra.internal:type=Repair#*");
 
     Cassandra40Node(NodeAccess node) {
         super(node);
@@ -45,9 +41,6 @@ class Cassandra40Node extends Cassandra41Node {
 
     @Override
     public final List<String> listRepairingKeyspaces() {
-        // Each repair command has a thread pool of its own for as long as it runs.
-        return node.jmx().call(beans -> beans.queryNames(REPAIR_POOLS, null)).isEmpty()
-                ? List.of()
-                : List.of(UNKNOWN_KEYSPACE);
+        return storageService.repairSessions().listCommands().isEmpty() ? List.of() : List.of(UNKNOWN_KEYSPACE);
     }
 }

@@ -30,8 +30,7 @@ class Cassandra41Node implements NodeCapabilities {
     static final String INDEX_BUILD_TASK = "secondary index build";
     static final String VERIFY_TASK = "verify";
 
-    private static final ObjectName STREAM_MANAGER =
-            StorageService.toObjectName("org.apache.cassandra.net:type=StreamManager");
+    static final ObjectName STREAM_MANAGER = StorageService.toObjectName("org.apache.cassandra.net:type=StreamManager");
     private static final String SELECT_STREAMS = "SELECT * FROM system_views.streaming";
 
     /** An idle node is asked for this time-based id, so that callers still learn whether it answers CQL. */

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.connection;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.DeletionProof;
 import io.convoy.common.base.NeedsNoProof;
@@ -10,6 +11,7 @@ import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.RequestTotals;
 import io.convoy.engine.cassandra.model.TokenRange;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -44,6 +46,7 @@ public final class StorageService {
             toObjectName("org.apache.cassandra.metrics:type=Compaction,name=PendingTasks");
     private static final RequestMetricNames READS = RequestMetricNames.of("Read");
     private static final RequestMetricNames WRITES = RequestMetricNames.of("Write");
+    private static final Duration LONGEST_START = Duration.ofMinutes(30);
     private static final String STRING_TYPE = String.class.getName();
 
     private record RequestMetricNames(ObjectName latency, ObjectName totalLatency) {
@@ -87,7 +90,7 @@ public final class StorageService {
     /** Returns whether the node is a normal member that accepts no CQL connections. */
     public boolean isNativeTransportDisabled() {
         return Boolean.FALSE.equals(readAttribute("NativeTransportRunning"))
-                && operationMode().equals("NORMAL");
+                && readNodeState().mode().equals("NORMAL");
     }
 
     public String schemaVersion() {
@@ -124,28 +127,51 @@ public final class StorageService {
     /**
      * What a node says about itself and its peers.
      *
-     * @param mode see {@link #operationMode()}
+     * @param mode like {@link #operationMode()}, but STARTING until the node has heard of its peers
      * @param nodesInTransition the nodes that are joining, leaving or moving
      */
-    public record NodeState(String mode, String schemaVersion, Set<String> liveNodes, Set<String> nodesInTransition) {}
+    public record NodeState(String mode, String schemaVersion, Set<String> liveNodes, Set<String> nodesInTransition) {
+
+        /** Returns whether a node in this mode follows gossip, so that its view of the ring and the schema counts. */
+        public static boolean hasCurrentView(String mode) {
+            return Set.of("NORMAL", "LEAVING", "MOVING", "DECOMMISSION_FAILED").contains(mode);
+        }
+    }
 
     /** Reads the node's state with one request. */
     public NodeState readNodeState() {
-        List<String> names =
-                List.of("OperationMode", "SchemaVersion", "LiveNodes", "JoiningNodes", "LeavingNodes", "MovingNodes");
+        List<String> names = List.of(
+                "OperationMode",
+                "NativeTransportRunning",
+                "SchemaVersion",
+                "LiveNodes",
+                "JoiningNodes",
+                "LeavingNodes",
+                "MovingNodes");
         Map<String, Object> values = new HashMap<>();
         node.call(beans -> beans.getAttributes(STORAGE_SERVICE, names.toArray(String[]::new)))
                 .asList()
                 .forEach(attribute -> values.put(attribute.getName(), attribute.getValue()));
         // JMX silently omits an attribute that it cannot read. Reading that one alone reports the reason.
         Function<String, Object> valueOf = name -> values.computeIfAbsent(name, this::readAttribute);
+        String mode = (String) valueOf.apply("OperationMode");
         return new NodeState(
-                (String) valueOf.apply("OperationMode"),
+                mode.equals("NORMAL")
+                                && Boolean.FALSE.equals(valueOf.apply("NativeTransportRunning"))
+                                && isAwaitingGossip()
+                        ? "STARTING"
+                        : mode,
                 (String) valueOf.apply("SchemaVersion"),
                 Set.copyOf(toStringList(valueOf.apply("LiveNodes"))),
                 Stream.of("JoiningNodes", "LeavingNodes", "MovingNodes")
                         .flatMap(name -> toStringList(valueOf.apply(name)).stream())
                         .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /** A restarted node is NORMAL while it still takes its peers for down. It opens its CQL port when gossip has settled. */
+    private boolean isAwaitingGossip() {
+        return !toStringList(readAttribute("UnreachableNodes")).isEmpty()
+                && readLong(RUNTIME, "Uptime") < LONGEST_START.toMillis();
     }
 
     /** Returns the owner's address for each token. The values are all members of the ring, as this node sees it. */
@@ -312,6 +338,17 @@ public final class StorageService {
     public boolean isRepairing(int command) {
         ObjectName repairThreadPool = toObjectName("org.apache.cassandra.internal:type=Repair#" + command);
         return node.call(beans -> beans.isRegistered(repairThreadPool));
+    }
+
+    /** Returns the bytes that compactions may read in a second, or empty if there is no limit. */
+    public Optional<ByteSize> readCompactionLimit() {
+        return Optional.of(readLong(STORAGE_SERVICE, "CompactionThroughputMbPerSec"))
+                .filter(mebibytes -> mebibytes > 0)
+                .map(mebibytes -> new ByteSize(mebibytes << 20));
+    }
+
+    public RepairSessions repairSessions() {
+        return new RepairSessions(node);
     }
 
     /** Returns the start time of the node's process in epoch milliseconds. */

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.connection;
 
 import io.convoy.common.base.Failures;
 import io.convoy.common.base.Texts;
+import io.convoy.engine.cassandra.access.ConnectionDiagnosis;
 import java.io.InvalidClassException;
 import java.net.ConnectException;
 import java.util.stream.Stream;
@@ -31,18 +32,23 @@ public final class UnreachableException extends RuntimeException {
     /** Returns whether the machine is up and no process listens on the port. */
     public boolean isConnectionRefused() {
 
-        return Stream.concat(Stream.of(this), Stream.of(getSuppressed()))
-                .flatMap(ExceptionUtils::stream)
-                .anyMatch(cause -> cause.getClass() == ConnectException.class);
+        return listCauses().anyMatch(cause -> cause.getClass() == ConnectException.class);
     }
 
     /** Returns whether JMX has answered with a refusal. A failed check of a role arrives as a class that Convoy does not load. */
     public boolean isAccessDenied() {
-        return Stream.concat(Stream.of(this), Stream.of(getSuppressed()))
-                .flatMap(ExceptionUtils::stream)
+        return listCauses()
                 .anyMatch(cause -> cause instanceof SecurityException
                         || cause instanceof ClassNotFoundException
                         || cause instanceof InvalidClassException);
+    }
+
+    public boolean isLoginRefused() {
+        return String.valueOf(getMessage()).contains(ConnectionDiagnosis.LOGIN_REFUSED);
+    }
+
+    private Stream<Throwable> listCauses() {
+        return Stream.concat(Stream.of(this), Stream.of(getSuppressed())).flatMap(ExceptionUtils::stream);
     }
 
     /** Truncates a message from a node. Such messages are stored at every poll and can be arbitrarily long. */

@@ -53,8 +53,9 @@ public final class AvailabilityProof implements ClientGateProof {
         return downNodes.size() <= tolerated
                 ? Optional.empty()
                 : Optional.of(new Outcome.Blocked(
-                        RunCode.NODES_DOWN,
-                        "Nodes of " + destination + " are down. Start or replace " + String.join(", ", downNodes),
+                        RunCode.NODES_DOWN.toCondition(
+                                String.join(", ", downNodes),
+                                "Nodes of " + destination + " are down or cut off: " + String.join(", ", downNodes)),
                         ClientCutover.POLL_INTERVAL));
     }
 

@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.CancelledDowntime;
+import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.ClientDowntime;
@@ -84,10 +85,10 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
                 .filter(time -> findPassStart(request, stoppedAt).plus(time).isAfter(deadline))
                 .map(time -> "a pass of " + DowntimeProof.format(time) + " is due")
                 .or(() -> context.now().isBefore(deadline)
-                        ? Optional.empty()
+                        ? describeConfirmedOutage(layout.ring())
                         : findObstacle(layout.ring(), passes, request, outcome))
                 .filter(cause -> canOldSideServe())
-                .map(cause -> "The downtime would outlast its bound of " + DowntimeProof.format(bound) + ", because "
+                .map(cause -> "The downtime could outlast its bound of " + DowntimeProof.format(bound) + ", because "
                         + cause + ". The clients start on " + request.flow().origin()
                         + " again, and Convoy asks for another stop when it is ready");
     }
@@ -180,12 +181,20 @@ record DowntimeWatch(GuardClusterAccess clusterAccess, Position position, StepCo
     }
 
     private Optional<String> describeDownNodes(Ring ring, Passes passes) {
-        List<String> down = Stream.concat(
-                        clusterAccess.listDownNodes(context.cluster(), ring).stream(),
-                        passes.losses().listSilentNodes().stream())
-                .map(Peer::address)
-                .distinct()
-                .toList();
+        return describeNodes(Stream.concat(
+                clusterAccess.listDownNodes(context.cluster(), ring).stream(),
+                passes.losses().listSilentNodes().stream()));
+    }
+
+    /** The clients need not wait for the bound once the network monitor has confirmed that nodes are missing. */
+    private Optional<String> describeConfirmedOutage(Ring ring) {
+        return NetworkStatus.listConfirmed(context.notes()).isEmpty()
+                ? Optional.empty()
+                : describeNodes(clusterAccess.listDownNodes(context.cluster(), ring).stream());
+    }
+
+    private static Optional<String> describeNodes(Stream<Peer> nodes) {
+        List<String> down = nodes.map(Peer::address).distinct().toList();
         return down.isEmpty()
                 ? Optional.empty()
                 : Optional.of("nodes are down or cut off: " + Texts.abbreviateList(down, 5));

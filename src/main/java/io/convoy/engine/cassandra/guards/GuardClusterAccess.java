@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.RepairBaseline;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.engine.cassandra.rebuild.TableReset;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
@@ -71,6 +72,9 @@ interface GuardClusterAccess {
 
     /** Lists the tables that one of the nodes has truncated after the time. */
     Set<String> listTruncatedTables(Cluster cluster, String keyspace, List<Peer> nodes, Instant time);
+
+    /** Returns the rates at which the nodes work now. */
+    WorkRates readRates(Cluster cluster, Ring ring);
 
     /** See {@link Pulls#measure}. */
     long measure(Cluster cluster, List<Peer> nodes, String keyspace, Set<String> tables);

@@ -81,12 +81,12 @@ public final class LastPassGuard implements DeletionGuard {
             return raiseObjection(
                     removal,
                     context,
-                    "Nodes that stay are down. Start or replace " + listAddresses(downRemainingNodes));
+                    "Nodes that stay are down or cut off. Start or reconnect " + listAddresses(downRemainingNodes));
         }
         return StepObjections.raise(
                 RunCode.NODES_DOWN,
                 context,
-                "No replica is removed while nodes are down. Start " + listAddresses(downNodes),
+                "No replica is removed while nodes are down or cut off. Start or reconnect " + listAddresses(downNodes),
                 downNodes.stream().map(ReplicaRemoval::describeNodeLoss).toList(),
                 POLL_INTERVAL);
     }

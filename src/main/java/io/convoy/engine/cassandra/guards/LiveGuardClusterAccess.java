@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.RunId;
 import io.convoy.engine.cassandra.baseline.HintCounters;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
@@ -10,7 +11,10 @@ import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.UnreachableException;
+import io.convoy.engine.cassandra.model.CassandraVersion;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.model.NodeFeature;
+import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.engine.cassandra.rebuild.TableReset;
 import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.Peer;
@@ -34,6 +38,7 @@ import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,10 +112,7 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
     @Override
     public List<Peer> listDownNodes(Cluster cluster, Ring ring) {
         GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), connections.forCluster(cluster));
-        if (!gossip.isKnown()) {
-            throw new UnreachableException("No node answers JMX, so Convoy cannot tell which nodes are down");
-        }
-        return gossip.selectDown(ring.peers());
+        return gossip.requireKnown().selectDown(ring.peers());
     }
 
     @Override
@@ -147,6 +149,23 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
                 keyspace,
                 time,
                 connections.executor());
+    }
+
+    /** A pass ends with its slowest node. */
+    @Override
+    public WorkRates readRates(Cluster cluster, Ring ring) {
+        ClusterConnections nodes = connections.forCluster(cluster);
+        List<String> limited = ring.peers().stream()
+                .filter(peer -> !CassandraVersion.parse(peer.version()).has(NodeFeature.UNTHROTTLED_VALIDATION))
+                .map(Peer::address)
+                .toList();
+        return WorkRates.DEFAULT.withValidationLimit(NodeResponses.queryAll(
+                        limited, address -> nodes.storageService(address).readCompactionLimit(), connections.executor())
+                .results()
+                .values()
+                .stream()
+                .flatMap(Optional::stream)
+                .min(Comparator.comparingLong(ByteSize::bytes)));
     }
 
     @Override

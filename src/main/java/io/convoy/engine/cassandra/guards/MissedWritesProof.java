@@ -142,7 +142,7 @@ public final class MissedWritesProof implements ClientGateProof {
         if (!downHolders.isEmpty()) {
             return Optional.of(new Outcome.Blocked(
                     RunCode.NODES_DOWN,
-                    "Nodes that are down or cut off may hold hints for " + cutover.destination() + ". Start or replace "
+                    "Nodes that are down or cut off may hold hints for " + cutover.destination() + ". Start "
                             + String.join(", ", downHolders) + ", or restore the network"
                             + (cutover.isRollback() ? ". " + describeWaiver(cutover, context) : ""),
                     ClientCutover.POLL_INTERVAL));

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the {@link PassRule} to a request's keyspaces, and sizes the passes that are due. An instance serves one poll. */
 final class PassPlanner {
@@ -34,6 +35,7 @@ final class PassPlanner {
     private final LossReader losses;
     private final List<Keyspace> schema;
     private final Map<WriteFlow, Duration> passTimes = new HashMap<>();
+    private @Nullable WorkRates rates;
 
     PassPlanner(
             GuardClusterAccess clusterAccess,
@@ -91,19 +93,27 @@ final class PassPlanner {
     Optional<Duration> estimateDue(PassRequest request) {
         return Optional.of(listDue(request, Optional.empty()))
                 .filter(due -> !due.isEmpty())
-                .map(PassPlanner::estimate);
+                .map(this::estimate);
     }
 
-    private static Duration estimate(List<Pass> passes) {
+    private WorkRates readRates() {
+        if (rates == null) {
+            rates = clusterAccess.readRates(context.cluster(), layout.ring());
+        }
+        return rates;
+    }
+
+    private Duration estimate(List<Pass> passes) {
         return passes.stream()
-                .map(pass -> WorkRates.DEFAULT.estimatePulls(pass.bytesPerNode()))
+                .map(pass -> readRates().estimatePulls(pass.bytesPerNode()))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
     private Duration estimateFullPass(PassRequest request) {
-        return WorkRates.DEFAULT.estimatePulls(schema.stream()
-                .mapToLong(keyspace -> measure(request, keyspace, Set.of()))
-                .sum());
+        return readRates()
+                .estimatePulls(schema.stream()
+                        .mapToLong(keyspace -> measure(request, keyspace, Set.of()))
+                        .sum());
     }
 
     private long measure(PassRequest request, Keyspace keyspace, Set<String> tables) {

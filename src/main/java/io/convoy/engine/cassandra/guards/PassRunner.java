@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Advances open passes by one poll. A keyspace is pulled in batches, each a fixed part of the ring, and nothing reopens a
@@ -117,7 +118,7 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
                     .toList();
             if (tables.isEmpty()) {
                 end(work, cursor);
-                return describe(works, "", Duration.ZERO);
+                return describe(works, List.of(), "", Duration.ZERO);
             }
             jobs.add(new PullJob(
                     work.request.flow(),
@@ -139,25 +140,38 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
             Work work = works.get(index);
             PullJob.Result result = results.get(index);
             downNodes.addAll(record(work, result));
-            failure = failure.or(() -> context.notes()
-                    .find(keyOf(work))
-                    .flatMap(Cursor::failure)
-                    .map(reason -> describeFailure(work, reason)));
+            failure = failure.or(() -> result.progress().flatMap(KeyspaceRepairProgress::findHangingCommand))
+                    .or(() -> context.notes()
+                            .find(keyOf(work))
+                            .flatMap(Cursor::failure)
+                            .map(reason -> describeFailure(work, reason)));
         }
 
         if (failure.isPresent()) {
             return failure.get();
         }
         if (!downNodes.isEmpty()) {
-            String text = "The pass waits until these nodes are up or replaced: " + String.join(", ", downNodes);
-            return describe(works, ". " + text, RETRY_INTERVAL)
-                    .addCondition(RunCode.NODES_DOWN.toCondition(text).withEffect(Effect.WAIT));
+            // The other nodes are those whose counters could not be read at the end of a batch.
+            boolean areDown = results.stream()
+                    .flatMap(result -> result.downNodes().stream())
+                    .toList()
+                    .containsAll(downNodes);
+            String names = String.join(", ", downNodes);
+            String text = "The pass waits for nodes that "
+                    + (areDown ? "are down or cut off: " : "Convoy cannot read: ") + names;
+            return describe(works, List.of(), ". " + text, RETRY_INTERVAL)
+                    .addCondition((areDown ? RunCode.NODES_DOWN : RunCode.NODES_UNREADABLE)
+                            .toCondition(names, text)
+                            .withEffect(Effect.WAIT));
         }
         if (results.stream().anyMatch(result -> result.fraction() == 1)) {
-            return describe(works, "", Duration.ZERO);
+            return describe(works, List.of(), "", Duration.ZERO);
         }
         return describe(
                 works,
+                results.stream()
+                        .flatMap(result -> result.coordinators().stream())
+                        .toList(),
                 "",
                 jobs.stream().allMatch(job -> job.bytesPerNode() > LARGE_BYTES) ? RETRY_INTERVAL : SHORTEST_POLL);
     }
@@ -172,7 +186,7 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
                             work.pass.openedAt(),
                             start,
                             start,
-                            PullJob.chooseSectors(ring),
+                            chooseSectors(work),
                             0,
                             Optional.empty(),
                             0,
@@ -182,6 +196,22 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
                     context.notes().put(keyOf(work), cursor);
                     return cursor;
                 });
+    }
+
+    private int chooseSectors(Work work) {
+        double share = Stream.of(
+                        work.request.flow().origin(), work.request.flow().destination())
+                .mapToDouble(datacenter -> (double) work.keyspace.replication().replicasIn(datacenter)
+                        / Math.max(1, ring.peersIn(datacenter).size()))
+                .max()
+                .orElseThrow();
+        return PullJob.chooseSectors(
+                ring.peers().stream().mapToInt(Peer::tokenCount).sum(),
+                share,
+                work.pass.tables().isEmpty()
+                        ? work.keyspace.tables().size()
+                        : work.pass.tables().size(),
+                work.pass.bytesPerNode());
     }
 
     /** Stores a poll's result, and returns the nodes for which the pass waits. */
@@ -219,7 +249,8 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
     }
 
     /** The plan cannot foresee the step in which a pass runs, so it does not count against that step's time limit. */
-    private Outcome.Waiting describe(List<Work> works, String remark, Duration delay) {
+    private Outcome.Waiting describe(
+            List<Work> works, List<Progress.Part> coordinators, String remark, Duration delay) {
         double fraction =
                 works.stream().mapToDouble(this::measureProgress).min().orElse(1);
         String text = works.stream()
@@ -231,7 +262,7 @@ record PassRunner(GuardClusterAccess clusterAccess, Ring ring, Position position
                         "A pass is " + (int) (100 * fraction) + " % done: " + text + " ("
                                 + works.get(0).pass.describeReason() + ")" + remark,
                         fraction,
-                        List.of()),
+                        coordinators),
                 delay,
                 true);
     }

@@ -71,9 +71,9 @@ public final class PlannedPasses implements StepPreparation {
                 .toList();
         if (!silent.isEmpty()) {
             return Optional.of(new Outcome.Blocked(
-                    RunCode.NODES_DOWN,
+                    RunCode.NODES_UNREADABLE,
                     "The hint counters of " + String.join(", ", silent)
-                            + " cannot be read. Start or replace these nodes, or check that Convoy reaches their JMX and CQL ports",
+                            + " cannot be read. Check that these nodes run, and that Convoy reaches their JMX and CQL ports",
                     ClientCutover.POLL_INTERVAL));
         }
         String origin = requests.get(0).flow().origin();

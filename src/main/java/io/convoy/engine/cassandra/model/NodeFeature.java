@@ -4,6 +4,8 @@ package io.convoy.engine.cassandra.model;
 public enum NodeFeature {
     /** The node reports all its settings. Without this, only those that JMX and CQL reveal are known. */
     ALL_SETTINGS(4, 0),
+    /** Validations read at full speed. Without this, they share the limit of compactions. */
+    UNTHROTTLED_VALIDATION(4, 0),
     /** The node lists the CQL port of each peer. */
     PEER_PORTS(4, 0),
     /** The node lists its client connections. Without this, it only counts them. */

@@ -136,7 +136,7 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
         });
         hints.failures()
                 .forEach((node, reason) -> obstacles.add(node + " does not say whether it holds any (" + reason + ")"));
-        downNodes.forEach(node -> obstacles.add(node + " is down"));
+        downNodes.forEach(node -> obstacles.add(node + " is down or cut off"));
         return obstacles;
     }
 

@@ -13,6 +13,7 @@ import io.convoy.engine.cassandra.ring.SchemaAgreement;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -75,7 +76,8 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
                 currentReplication.get(),
                 node,
                 () -> listDownNodes(clusterConnections, ring),
-                context.proof());
+                context.proof(),
+                context);
     }
 
     /**
@@ -105,15 +107,17 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
      * Asks the operator to start or remove the stopped nodes that block an ALTER KEYSPACE. Convoy does not remove them
      * itself, because their hints and replicas would be lost, whereas a restart keeps them.
      */
-    private static Outcome askForStoppedNodes(String description, List<Peer> stoppedNodes) {
+    private static Outcome askForStoppedNodes(String description, List<Peer> stoppedNodes, boolean isLasting) {
         return Outcome.NeedsOperator.of(
                 RunCode.NODES_DOWN,
                 "Attend to the stopped nodes",
                 description + " is refused while a node that was shut down is in the ring",
                 stoppedNodes.stream()
                         .map(peer -> "Start " + peer.address() + " of " + peer.datacenter()
-                                + ". If it is gone for good, run 'nodetool removenode " + peer.hostId()
-                                + "' on another node, and never start it again.")
+                                + (isLasting
+                                        ? ". If it is gone for good, run 'nodetool removenode " + peer.hostId()
+                                                + "' on another node, and never start it again."
+                                        : "."))
                         .toList(),
                 Duration.ofSeconds(5));
     }
@@ -123,7 +127,8 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
             Replication currentReplication,
             CqlNode node,
             Supplier<List<Peer>> downNodes,
-            DeletionProof proof) {
+            DeletionProof proof,
+            StepContext context) {
         String description =
                 "ALTER KEYSPACE " + step.keyspace() + " from " + currentReplication + " to " + step.replication();
         try {
@@ -137,7 +142,8 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
             List<Peer> stoppedNodes = downNodes.get();
             return stoppedNodes.isEmpty()
                     ? Outcome.waiting(refusal, POLL_INTERVAL)
-                    : askForStoppedNodes(description, stoppedNodes);
+                    : askForStoppedNodes(
+                            description, stoppedNodes, NetworkStatus.hasLastingFault(context.notes(), context.now()));
         } catch (UnreachableException e) {
             return Outcome.waiting(description + " got no answer; Convoy checks whether it took effect", POLL_INTERVAL);
         }

@@ -7,11 +7,13 @@ import io.convoy.migration.plan.model.Finding;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Says where the schema freeze and the checks for clients are weaker on Cassandra 4.0 and 3.11 than on later versions. */
+/** Says where the schema freeze, the passes and the checks for clients are weaker on Cassandra 4.0 and 3.11 than on later versions. */
 final class OldVersionChecks {
 
-    static final List<PreflightCheck> ALL =
-            List.of(OldVersionChecks::checkFreeze, OldVersionChecks::checkClientDetection);
+    static final List<PreflightCheck> ALL = List.of(
+            OldVersionChecks::checkFreeze,
+            OldVersionChecks::checkClientDetection,
+            OldVersionChecks::checkValidationLimit);
 
     private static final String RECOVERY =
             " If a table is truncated or created again during the copy, Convoy deletes its whole keyspace on the new nodes and copies it again.";
@@ -60,5 +62,15 @@ final class OldVersionChecks {
                         "Cassandra 4.0 does not report application names. Clients with the same role and driver count as one, and a tool is"
                                 + " recognised only by its role.",
                         "Give each application and each tool its own role before you waive a client."));
+    }
+
+    private static Stream<Finding> checkValidationLimit(DatacenterMigration migration, Topology topology) {
+        return ValidationLimit.find(migration).stream()
+                .map(limit -> PreflightCheck.note(
+                        "passes",
+                        "Cassandra 3.11 reads the data of a pass under the limit of compactions, which is " + limit
+                                + " a second. The estimates give the pass all of it. Busy nodes can take twice as long, and their compactions slow down.",
+                        "If the disks allow it, raise " + ValidationLimit.SETTING
+                                + " on the old nodes, and plan again."));
     }
 }

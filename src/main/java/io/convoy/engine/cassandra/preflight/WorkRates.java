@@ -136,15 +136,26 @@ public record WorkRates(
                                 + ", in which the new nodes repair its state.");
     }
 
+    public WorkRates withValidationLimit(Optional<ByteSize> limit) {
+        return new WorkRates(
+                streamingRate,
+                limit.filter(rate -> rate.bytes() < validationRate.bytes()).orElse(validationRate),
+                schemaChange,
+                nodeStart,
+                nodeJoin,
+                nodeLeave);
+    }
+
     /** Estimates a pass, in which all nodes build Merkle trees of their data. The side with fewer nodes ends last. */
     public Duration estimatePass(DatacenterMigration migration) {
-        return estimatePass(divideRoundingUp(
-                bytesOfSource(migration),
-                Math.max(
-                        1,
-                        Math.min(
-                                migration.sourceNodes().size(),
-                                migration.target().nodeCount()))));
+        return withValidationLimit(ValidationLimit.find(migration))
+                .estimatePass(divideRoundingUp(
+                        bytesOfSource(migration),
+                        Math.max(
+                                1,
+                                Math.min(
+                                        migration.sourceNodes().size(),
+                                        migration.target().nodeCount()))));
     }
 
     /** Like {@link #estimatePass(DatacenterMigration)}, for a known amount of data on each node. */

@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeResponses;
+import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.NodeStatusSample;
@@ -133,9 +134,10 @@ public final class CassandraStatusProbe implements StatusProbe {
         return new GossipView(liveNodes, Map.of());
     }
 
-    /** Returns the schema version that most nodes have, or an empty string if none is known. */
+    /** Returns the schema version that most started nodes have, or an empty string if none is known. */
     private static String findMostCommonSchemaVersion(NodeResponses<NodeStatusSample> samples) {
         return samples.results().values().stream()
+                .filter(sample -> StorageService.NodeState.hasCurrentView(sample.mode()))
                 .map(NodeStatusSample::schemaVersion)
                 .filter(version -> !version.isEmpty())
                 .collect(Collectors.groupingBy(version -> version, Collectors.counting()))

@@ -105,7 +105,13 @@ final class GossipConnectivityProbe implements ConnectivityProbe {
                         hostOf.apply(to),
                         network.findPort(NetworkFlow.Kind.REPLICATION, to),
                         ""))));
-        return new Connectivity(servers, links, List.of(), denying.isEmpty());
+        return new Connectivity(
+                servers,
+                links,
+                List.of(),
+                denying.isEmpty()
+                        && views.results().values().stream()
+                                .noneMatch(view -> view.state().mode().equals("STARTING")));
     }
 
     /** A node denies JMX calls while it lacks a quorum for the roles. It gives no view then, but the network to it works. */

@@ -43,7 +43,7 @@ record KeyspaceResetCheck(GateHistory gates, RebuildDatacenter step, StepContext
         }
         if (!silentSources.isEmpty()) {
             return Optional.of(
-                    "nothing is deleted while old nodes that may have lost writes do not answer. Start or replace "
+                    "nothing is deleted while old nodes that may have lost writes do not answer. Start or reconnect "
                             + String.join(", ", silentSources));
         }
         if (mayHoldLastCopies(replication)) {

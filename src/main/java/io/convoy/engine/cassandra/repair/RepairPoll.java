@@ -146,7 +146,8 @@ final class RepairPoll {
                                 keyspace.bytesPerNode(),
                                 settings.repairBatchSize().asLongValue())),
                 maxRunning,
-                streams);
+                streams,
+                context.now());
         // The progress of a finished keyspace is not saved, because it has no batch left to advance.
         if (result.status().state() != State.DONE) {
             save(progress.withOwn(result.progress()));

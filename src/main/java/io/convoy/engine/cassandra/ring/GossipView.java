@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -31,32 +30,48 @@ public record GossipView(Set<String> liveNodes, Map<String, String> loads) {
     }
 
     static GossipView of(StorageService node) {
-        Map<String, String> loads = node.loadByAddress();
-        return new GossipView(new HashSet<>(node.liveNodes()), loads);
+        StorageService.NodeState state = node.readNodeState();
+        return StorageService.NodeState.hasCurrentView(state.mode())
+                ? new GossipView(state.liveNodes(), node.loadByAddress())
+                : UNKNOWN;
     }
 
-    /** Reads the view of the first of these nodes that answers over JMX. The view is empty if none answers. */
+    /**
+     * Reads the view of the first of these nodes that answers over JMX and has finished starting. A node that sees only itself
+     * counts only if no other sees more. The view is empty if no node counts.
+     */
     public static GossipView readFromFirstReachable(List<String> addresses, ClusterConnections clusterConnections) {
+        GossipView isolated = UNKNOWN;
         for (String address : addresses) {
-            Optional<GossipView> view = tryRead(address, clusterConnections);
-            if (view.isPresent()) {
-                return view.get();
+            GossipView view = tryRead(address, clusterConnections);
+            if (view.liveNodes.size() > 1) {
+                return view;
             }
+            isolated = isolated.isKnown() ? isolated : view;
         }
-        return UNKNOWN;
+        return isolated;
     }
 
-    private static Optional<GossipView> tryRead(String address, ClusterConnections clusterConnections) {
+    private static GossipView tryRead(String address, ClusterConnections clusterConnections) {
         try {
-            return Optional.of(of(clusterConnections.storageService(address))).filter(GossipView::isKnown);
+            return of(clusterConnections.storageService(address));
         } catch (UnreachableException | NodeRefusedException e) {
-            return Optional.empty();
+            return UNKNOWN;
         }
     }
 
     /** Returns whether any node answered over JMX. If none did, the empty view does not mean that nodes are down. */
     public boolean isKnown() {
         return !liveNodes.isEmpty();
+    }
+
+    /** Returns this view, for a caller that would take an empty one for a cluster whose nodes are all down. */
+    public GossipView requireKnown() {
+        if (!isKnown()) {
+            throw new UnreachableException(
+                    "No node answers JMX and has finished starting, so Convoy cannot tell which nodes are down");
+        }
+        return this;
     }
 
     /** Returns whether the node is known to be down. */

@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.connection.StreamPlan;
 import io.convoy.engine.cassandra.connection.UnreachableException;
+import io.convoy.inventory.model.NodeDirectory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,9 +52,16 @@ public record NodeStatusSample(
                     .filter(stream -> !stream.mayBePreview())
                     .toList();
         } catch (UnreachableException e) {
-            // The node is unreachable over CQL, so its streams cannot be read. This is expected for a new node, which
-            // refuses logins until its datacenter has a replica of system_auth.
-            failure = Optional.of(String.valueOf(e.getMessage()));
+            boolean mayLackRoles = e.isLoginRefused()
+                    && clusterConnections
+                            .directory()
+                            .findNode(address)
+                            .filter(NodeDirectory.Entry::isNew)
+                            .isPresent();
+            failure = Optional.of(
+                    mayLackRoles
+                            ? "it refuses Convoy's login, as every new node does until the run has copied system_auth to it"
+                            : String.valueOf(e.getMessage()));
         } catch (NodeRefusedException e) {
             failure = Optional.of(e.nodeMessage());
         }

@@ -115,7 +115,8 @@ public final class FinishTransactionsHandler
                                 List.of(ledger),
                                 snapshot.liveNodes(),
                                 MAX_RUNNING_COMMANDS - running,
-                                StreamGate.CLOSED);
+                                StreamGate.CLOSED,
+                                context.now());
                 running += ledger.running().size();
                 ledgers.put(name, ledger);
             }
@@ -209,7 +210,10 @@ public final class FinishTransactionsHandler
                                 .mapToDouble(ledger -> ledger.toMemory().fractionDone())
                                 .average()
                                 .orElse(1),
-                        List.of()),
+                        ledgers.values().stream()
+                                .flatMap(ledger -> ledger.describeCoordinators().stream())
+                                .distinct()
+                                .toList()),
                 POLL_INTERVAL);
     }
 }

@@ -9,8 +9,10 @@ import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.RepairStatus;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.Replication;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -112,12 +114,12 @@ public final class FullRepair {
      *
      * @param maxRunning how many commands may run at once; with 0, the running ones end and none starts
      */
-    public Result advance(String name, FullRepairProgress progress, int maxRunning, StreamGate streams) {
+    public Result advance(String name, FullRepairProgress progress, int maxRunning, StreamGate streams, Instant now) {
         Batch batch = batches.computeIfAbsent(
                 name + " " + progress.batchesDone(),
                 key -> planBatch(snapshot.findKeyspace(name).orElseThrow(), progress));
         RepairLedger ledger = batch.ledger();
-        batch.runner().advance(List.of(ledger), snapshot.liveNodes(), maxRunning, streams);
+        batch.runner().advance(List.of(ledger), snapshot.liveNodes(), maxRunning, streams, now);
         Optional<String> failure = ledger.findFinalFailure();
         if (failure.isPresent()) {
             ledger.resetExhaustedAttempts();
@@ -137,6 +139,13 @@ public final class FullRepair {
                     "every range was repaired between all its replicas" + describeLimit() + ", in "
                             + Plurals.format(progress.commandsDone(), "command"));
         }
+        Optional<Outcome.Blocked> hanging = ledger.toMemory().findHangingCommand();
+        if (hanging.isPresent()) {
+            return new RepairStatus(
+                    RepairStatus.State.RUNNING,
+                    progress.fractionDone(),
+                    hanging.get().reason());
+        }
         String position = "batch " + (progress.batchesDone() + 1) + " of " + progress.batches();
         List<RepairCommand> running =
                 ledger.running().keySet().stream().map(ledger::commandAt).toList();
@@ -153,7 +162,7 @@ public final class FullRepair {
             return new RepairStatus(
                     RepairStatus.State.WAITING,
                     progress.fractionDone(),
-                    "replicas are down: start " + String.join(", ", downNodes));
+                    "replicas are down or cut off: start or reconnect " + String.join(", ", downNodes));
         }
         if (maxRunning == 0) {
             return new RepairStatus(RepairStatus.State.IDLE, progress.fractionDone(), position);

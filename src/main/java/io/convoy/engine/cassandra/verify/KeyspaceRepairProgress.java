@@ -1,8 +1,12 @@
 package io.convoy.engine.cassandra.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.run.Outcome;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The stored progress of one keyspace's repair commands. A command is identified by its index in the list that {@link
@@ -27,6 +31,15 @@ public record KeyspaceRepairProgress(
     public KeyspaceRepairProgress {
         running = Map.copyOf(running);
         attempts = Map.copyOf(attempts);
+    }
+
+    /** Returns a request to the operator if a command hangs that Convoy cannot end. */
+    public Optional<Outcome.Blocked> findHangingCommand() {
+        return new TreeMap<>(running)
+                .values().stream()
+                        .flatMap(repair -> repair.activity().flatMap(RunningRepair.Activity::obstacle).stream())
+                        .findFirst()
+                        .map(text -> new Outcome.Blocked(CassandraCode.REPAIR_HANGS, text, Duration.ofSeconds(5)));
     }
 
     boolean isComplete() {

@@ -1,8 +1,7 @@
 package io.convoy.engine.cassandra.verify;
 
 import io.convoy.engine.cassandra.baseline.WriteFlow;
-import io.convoy.engine.cassandra.ring.Peer;
-import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.run.Progress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +28,9 @@ public record PullJob(
     /** A change of the ring repeats one batch, which takes about an hour. Nodes idle at the end of each. */
     private static final long BATCH_BYTES = 96L << 30;
 
+    /** What the batches of one keyspace may add to the bookkeeping of a plain repair, on each node. */
+    private static final int MAX_SLICES_TIMES_TABLES = 500_000;
+
     /**
      * The state of a job after a poll.
      *
@@ -38,9 +40,14 @@ public record PullJob(
     public record Result(
             Optional<KeyspaceRepairProgress> progress,
             double fraction,
-            boolean isRunning,
+            List<Progress.Part> coordinators,
             Set<String> downNodes,
-            Optional<String> failure) {}
+            Optional<String> failure) {
+
+        public boolean isRunning() {
+            return !coordinators.isEmpty();
+        }
+    }
 
     public static int countBatches(long bytesPerNode) {
         return (int) (bytesPerNode / BATCH_BYTES + 1);
@@ -48,16 +55,14 @@ public record PullJob(
 
     /**
      * Returns into how many sectors the ring is divided, of which each batch has a slice. More sectors spread a batch more
-     * evenly over the nodes, but Cassandra writes a row of history for each slice and table.
+     * evenly over the nodes, but Cassandra writes a row of history for each slice and table, and keeps it on the heap for days.
+     *
+     * @param tokens the tokens of all nodes
+     * @param share the part of the ring that one node replicates
      */
-    public static int chooseSectors(Ring ring) {
-        return Math.max(
-                64,
-                Math.min(
-                        4_096,
-                        Integer.highestOneBit(2
-                                * ring.peers().stream()
-                                        .mapToInt(Peer::tokenCount)
-                                        .sum())));
+    public static int chooseSectors(int tokens, double share, int tables, long bytesPerNode) {
+        int even = Math.max(64, Math.min(4_096, 2 * tokens));
+        double affordable = MAX_SLICES_TIMES_TABLES / (share * tables * countBatches(bytesPerNode));
+        return Integer.highestOneBit((int) Math.max(1, Math.min(even, affordable)));
     }
 }

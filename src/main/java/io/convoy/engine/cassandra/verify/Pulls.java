@@ -18,7 +18,6 @@ import io.convoy.engine.cassandra.streams.ReplicaRing;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.notes.Tuning;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.execution.run.StreamGate;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,8 +64,13 @@ public final class Pulls {
                 limit);
         List<PullJob.Result> results = new ArrayList<>();
         Map<String, Boolean> isRunningByKeyspace = new HashMap<>();
+        List<RunningRepair> ownRepairs = new ArrayList<>();
+        jobs.forEach(job -> job.progress()
+                .ifPresent(progress -> ownRepairs.addAll(progress.running().values())));
         for (PullJob job : jobs) {
-            PullJob.Result result = advance(job, snapshot, limit, context.streams());
+            PullJob.Result result = advance(job, snapshot, limit, ownRepairs, context);
+            result.progress()
+                    .ifPresent(progress -> ownRepairs.addAll(progress.running().values()));
             results.add(result);
             isRunningByKeyspace.merge(job.keyspace(), result.isRunning(), Boolean::logicalOr);
         }
@@ -80,7 +84,11 @@ public final class Pulls {
     }
 
     private PullJob.Result advance(
-            PullJob job, RepairClusterSnapshot snapshot, AdaptiveConcurrencyLimit limit, StreamGate streams) {
+            PullJob job,
+            RepairClusterSnapshot snapshot,
+            AdaptiveConcurrencyLimit limit,
+            List<RunningRepair> ownRepairs,
+            StepContext context) {
         Keyspace keyspace = snapshot.findKeyspace(job.keyspace())
                 .orElseThrow(
                         () -> new UnreachableException("The nodes do not agree on the schema of " + job.keyspace()));
@@ -92,7 +100,7 @@ public final class Pulls {
             return new PullJob.Result(
                     Optional.empty(),
                     0,
-                    false,
+                    List.of(),
                     job.lostSources(),
                     Optional.of("too few replicas are left in " + job.flow().origin()));
         }
@@ -104,18 +112,21 @@ public final class Pulls {
                         RepairCommand.Kind.PULL,
                         Set.of(),
                         job.tables().size() == keyspace.tables().size() ? List.of() : job.tables())
+                .beside(ownRepairs)
                 .advance(
                         List.of(ledger),
                         snapshot.liveNodes(),
                         awaitsViews ? 0 : limit.scaleTo(targets.size()),
-                        streams);
+                        context.streams(),
+                        context.now());
         Optional<String> failure = ledger.findFinalFailure();
         failure.ifPresent(reason -> ledger.resetExhaustedAttempts());
         KeyspaceRepairProgress progress = ledger.toMemory();
         boolean isRunning = !progress.running().isEmpty();
         Set<String> downNodes =
                 isRunning ? Set.of() : awaitsViews ? downTargets : ledger.findRequiredDownNodes(snapshot.liveNodes());
-        return new PullJob.Result(Optional.of(progress), progress.fractionDone(), isRunning, downNodes, failure);
+        return new PullJob.Result(
+                Optional.of(progress), progress.fractionDone(), ledger.describeCoordinators(), downNodes, failure);
     }
 
     /** The pulls of a range count only together, so a batch keeps its progress only while the same hosts pull the same ranges. */

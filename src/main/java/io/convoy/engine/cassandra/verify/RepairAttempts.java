@@ -1,7 +1,9 @@
 package io.convoy.engine.cassandra.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -16,24 +18,36 @@ import java.util.TreeSet;
  * @param tableFingerprints the distinct digests of the tables' names and ids; more than one means that the tables
  *     changed
  * @param lastFailure the reason for the latest failure
+ * @param hangs how often the command has been ended because it stood still
  */
 record RepairAttempts(
         int failures,
         @JsonProperty("tables") SortedSet<String> tableFingerprints,
-        @JsonProperty("why") String lastFailure) {
+        @JsonProperty("why") String lastFailure,
+        Optional<Integer> hangs) {
 
     private static final int MAX_FAILURES = 6;
+    private static final Duration FIRST_DEADLINE = Duration.ofMinutes(2);
 
-    static final RepairAttempts NONE = new RepairAttempts(0, Collections.emptySortedSet(), "");
+    static final RepairAttempts NONE = new RepairAttempts(0, Collections.emptySortedSet(), "", Optional.empty());
 
     RepairAttempts withTablesFingerprint(String fingerprint) {
         SortedSet<String> fingerprints = new TreeSet<>(tableFingerprints);
         fingerprints.add(fingerprint);
-        return new RepairAttempts(failures, fingerprints, lastFailure);
+        return new RepairAttempts(failures, fingerprints, lastFailure, hangs);
     }
 
     RepairAttempts withFailure(String cause) {
-        return new RepairAttempts(failures + 1, tableFingerprints, cause);
+        return new RepairAttempts(failures + 1, tableFingerprints, cause, hangs);
+    }
+
+    RepairAttempts withHang() {
+        return new RepairAttempts(failures, tableFingerprints, lastFailure, Optional.of(hangs.orElse(0) + 1));
+    }
+
+    /** Returns how long the command may stand still. The time doubles, because some healthy work, such as a flush, shows no activity. */
+    Duration standstillDeadline() {
+        return FIRST_DEADLINE.multipliedBy(1L << hangs.orElse(0));
     }
 
     boolean hasReachedLimit() {

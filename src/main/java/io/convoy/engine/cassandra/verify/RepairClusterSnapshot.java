@@ -46,6 +46,7 @@ record RepairClusterSnapshot(
         CqlNode node = clusterConnections.connectToAnyNode();
         Ring ring = Ring.of(clusterConnections, node);
         Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections)
+                .requireKnown()
                 .liveNodes();
         Map<String, Keyspace> keyspaces = SchemaReader.readKeyspaces(node).stream()
                 .collect(Collectors.toMap(Keyspace::name, Function.identity()));

@@ -6,23 +6,26 @@ import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.migration.execution.run.StreamGate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /**
  * Starts repair commands on the nodes, as many at a time as {@link RepairLoadTracker} admits, and polls their status.
  *
  * <p>A command is started again if its coordinator restarted. A failed command is retried a few times, because
  * applications may create and drop tables during a repair. Cassandra forgets a command's status after a day; such a
- * command counts as running for as long as the node is still working on it.
+ * command counts as running for as long as the node is still working on it. {@link RepairWatchdog} ends one that hangs.
  *
  * <p>A <em>command</em> is one repair of some ranges of a keyspace. A keyspace's <em>ledger</em> tracks which of its
  * commands are pending, running, failed or completed.
@@ -37,6 +40,7 @@ final class RepairCommandRunner {
     private final RepairCommand.Kind kind;
     private final Set<String> datacenters;
     private final List<String> tableFilter;
+    private List<RunningRepair> otherOwnRepairs = List.of();
     private final Map<String, String> tablesFingerprints = new HashMap<>();
 
     /**
@@ -56,6 +60,14 @@ final class RepairCommandRunner {
         RepairCommand command() {
             return ledger.commandAt(index);
         }
+
+        RunningRepair repair() {
+            return Objects.requireNonNull(ledger.running().get(index));
+        }
+
+        boolean hasHung() {
+            return repair().hasStoodStillFor(ledger.attemptsOf(index).standstillDeadline());
+        }
     }
 
     /** The status that a coordinator reports for a command. */
@@ -63,6 +75,8 @@ final class RepairCommandRunner {
 
         static final CommandStatus LOST = new CommandStatus(Optional.empty(), false, Optional.empty());
         static final CommandStatus COMPLETED = new CommandStatus(Optional.empty(), true, Optional.empty());
+
+        static final CommandStatus HUNG = ofFailed("its validations and streams stood still");
 
         static CommandStatus ofRunning(RunningRepair repair) {
             return new CommandStatus(Optional.of(repair), false, Optional.empty());
@@ -91,6 +105,12 @@ final class RepairCommandRunner {
         this.tableFilter = tableFilter;
     }
 
+    /** Names Convoy's commands outside this runner's ledgers, which must not be taken for another tool's. */
+    RepairCommandRunner beside(List<RunningRepair> repairs) {
+        otherOwnRepairs = repairs;
+        return this;
+    }
+
     /**
      * Polls the running repair commands, and starts further ones within the limits.
      *
@@ -100,10 +120,15 @@ final class RepairCommandRunner {
      *     low
      * @param streams must allow each start of a command that can stream
      */
-    void advance(List<RepairLedger> ledgers, Set<String> liveNodes, int maxRunning, StreamGate streams) {
-
+    void advance(List<RepairLedger> ledgers, Set<String> liveNodes, int maxRunning, StreamGate streams, Instant now) {
         List<LedgerCommand> running = listRunning(ledgers);
-        applyStatuses(running, queryInParallel(running, this::pollStatus));
+        RepairWatchdog watchdog = new RepairWatchdog(
+                clusterConnections,
+                liveNodes,
+                Stream.concat(otherOwnRepairs.stream(), running.stream().map(LedgerCommand::repair))
+                        .toList(),
+                now);
+        applyStatuses(running, queryInParallel(running, entry -> watch(entry, pollStatus(entry), watchdog)));
         tablesFingerprints.clear();
         List<LedgerCommand> nextCommands = selectNextCommands(ledgers, liveNodes, maxRunning);
         boolean mayStream = kind != RepairCommand.Kind.TRANSACTIONS;
@@ -165,10 +190,27 @@ final class RepairCommandRunner {
         return statuses;
     }
 
+    /** A Paxos repair neither validates nor streams, so a long one cannot be told from one that hangs. */
+    private CommandStatus watch(LedgerCommand entry, CommandStatus status, RepairWatchdog watchdog) {
+        if (kind == RepairCommand.Kind.TRANSACTIONS || status.isCompleted()) {
+            return status;
+        }
+        if (status.running().isPresent()) {
+            return CommandStatus.ofRunning(watchdog.watch(
+                    entry.command(),
+                    entry.repair(),
+                    entry.ledger().attemptsOf(entry.index()).standstillDeadline()));
+        }
+        return entry.hasHung()
+                ? watchdog.awaitStreams(entry.command(), entry.repair())
+                        .map(CommandStatus::ofRunning)
+                        .orElse(CommandStatus.HUNG)
+                : status;
+    }
+
     private CommandStatus pollStatus(LedgerCommand entry) {
         StorageService node = clusterConnections.storageService(entry.command().coordinator());
-        RunningRepair repair =
-                Optional.ofNullable(entry.ledger().running().get(entry.index())).orElseThrow();
+        RunningRepair repair = entry.repair();
         if (node.readStartMillis() != repair.nodeStarted()) {
             return CommandStatus.LOST;
         }
@@ -208,6 +250,12 @@ final class RepairCommandRunner {
         statuses.forEach((index, commandStatus) -> {
             LedgerCommand entry = entries.get(index);
             entry.ledger().markNotRunning(entry.index());
+            if (commandStatus.equals(CommandStatus.HUNG)) {
+                entry.ledger()
+                        .setAttempts(
+                                entry.index(),
+                                entry.ledger().attemptsOf(entry.index()).withHang());
+            }
             commandStatus.running().ifPresent(repair -> entry.ledger().markRunning(entry.index(), repair));
             if (commandStatus.isCompleted()) {
                 entry.ledger().markCompleted(entry.index());

@@ -100,7 +100,7 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                         RepairCommand.Kind.REPAIR,
                         Set.copyOf(datacenters),
                         tables)
-                .advance(List.of(ledger), snapshot.liveNodes(), Integer.MAX_VALUE, context.streams());
+                .advance(List.of(ledger), snapshot.liveNodes(), Integer.MAX_VALUE, context.streams(), context.now());
         memory.set(ledger.toMemory());
         RepairPeriod.recordPoll(
                 context.notes(), step.keyspace(), !ledger.running().isEmpty(), context.now());
@@ -128,6 +128,10 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
             memory.set(ledger.toMemory());
             return Outcome.retry("Repair of " + step.keyspace() + " failed: " + failure.get());
         }
+        Optional<Outcome.Blocked> hanging = ledger.toMemory().findHangingCommand();
+        if (hanging.isPresent()) {
+            return hanging.get();
+        }
         Set<String> downNodes = ledger.running().isEmpty() ? ledger.findRequiredDownNodes(liveNodes) : Set.of();
         if (!downNodes.isEmpty()) {
             return Outcome.waiting(
@@ -139,7 +143,7 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
         Progress progress = Progress.of(
                 "Repair of " + step.keyspace() + ": " + completedCount + " of " + commandCount + " commands have ended",
                 (double) completedCount / commandCount,
-                List.of());
+                ledger.describeCoordinators());
         return new Outcome.Waiting(progress, POLL_INTERVAL);
     }
 }

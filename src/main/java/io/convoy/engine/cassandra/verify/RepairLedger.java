@@ -1,9 +1,11 @@
 package io.convoy.engine.cassandra.verify;
 
+import io.convoy.migration.execution.run.Progress;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -162,6 +164,16 @@ final class RepairLedger {
                         .findFirst()
                         .map(attempts -> attempts.lastFailure()
                                 + (attempts.haveTablesChanged() ? " (its tables have changed meanwhile)" : ""));
+    }
+
+    /** Returns one part for each node that coordinates a running command, so that a stall names it. */
+    List<Progress.Part> describeCoordinators() {
+        return running.keySet().stream()
+                .map(index -> commandAt(index).coordinator())
+                .distinct()
+                .sorted()
+                .map(node -> new Progress.Part(node, "repairs", OptionalDouble.empty()))
+                .toList();
     }
 
     int countRanges() {

@@ -55,7 +55,7 @@ record FakeMBeans(FakeRing ring, FakeRing.Node node) implements Stubs.Behavior {
             case "ReleaseVersion" -> ring.version;
             case "OperationMode" -> "NORMAL";
             case "SchemaVersion" -> "v1";
-            case "HintedHandoffEnabled" -> true;
+            case "HintedHandoffEnabled", "NativeTransportRunning" -> true;
             case "PaxosVariant", "SkipPaxosRepairOnTopologyChangeKeyspaces" -> node.attributes.getOrDefault(name, "");
             case "RemovalStatus" -> "No token removals in process.";
             case "LiveNodes" ->

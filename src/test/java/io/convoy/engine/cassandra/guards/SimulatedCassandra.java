@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.baseline.RepairBaseline;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.TestClusters;
+import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.verify.PullJob;
@@ -14,6 +15,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.migration.plan.model.Replication;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -304,7 +307,7 @@ final class SimulatedCassandra implements GuardClusterAccess {
         WriteFlow flow = job.flow();
         Object work = List.of(job, context.step());
         if (begunWork.remove(work)) {
-            return new PullJob.Result(Optional.empty(), 1, false, Set.of(), Optional.empty());
+            return new PullJob.Result(Optional.empty(), 1, List.of(), Set.of(), Optional.empty());
         }
         Set<String> down = listDownAddresses(List.of(flow.origin(), flow.destination()));
         down.removeAll(job.lostSources());
@@ -315,7 +318,14 @@ final class SimulatedCassandra implements GuardClusterAccess {
                     .filter(write -> write.holders.contains(flow.origin()))
                     .forEach(write -> write.holders.add(flow.destination()));
         }
-        return new PullJob.Result(Optional.empty(), 0, down.isEmpty(), down, Optional.empty());
+        return new PullJob.Result(
+                Optional.empty(),
+                0,
+                down.isEmpty()
+                        ? List.of(new Progress.Part(flow.destination(), "repairs", OptionalDouble.empty()))
+                        : List.of(),
+                down,
+                Optional.empty());
     }
 
     @Override
@@ -345,5 +355,10 @@ final class SimulatedCassandra implements GuardClusterAccess {
     @Override
     public int findFurthestStep(RunId run) {
         return furthestStep;
+    }
+
+    @Override
+    public WorkRates readRates(Cluster cluster, Ring ring) {
+        return WorkRates.DEFAULT;
     }
 }

@@ -28,7 +28,7 @@ class DeliverHintsHandlerTest {
                 .containsExactly(
                         "127.0.1.1 still holds hints for 127.0.2.2",
                         "127.0.1.2 does not say whether it holds any (no answer)",
-                        "127.0.2.3 is down");
+                        "127.0.2.3 is down or cut off");
     }
 
     @Test

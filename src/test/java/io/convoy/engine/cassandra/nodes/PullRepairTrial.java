@@ -41,6 +41,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMX;
@@ -322,6 +323,55 @@ class PullRepairTrial {
     }
 
     /** Returns the bytes that the new nodes received, and checks that no old node has ever received any. */
+    /** Cassandra 4.1 and 5.0 keep the state of each repair for three days. */
+    @Test
+    @Order(99)
+    void aNodeKeepsEachRangeOfEachTableOnItsHeap() throws Exception {
+        int tables = Integer.getInteger("trial.tables", 10);
+        int slices = Integer.getInteger("trial.slices", 2_000);
+        List<String> names =
+                IntStream.range(0, tables).mapToObj(number -> "empty" + number).toList();
+        names.forEach(name -> oldSide.execute("CREATE TABLE shop." + name + " (id int PRIMARY KEY)"));
+        String node = NEW.get(0);
+        String source = listSources(node).get(0);
+        long left = Long.parseLong(
+                streamRanges(node, source).findFirst().orElseThrow().get(0));
+        Map<String, String> options = Map.of(
+                "columnFamilies",
+                String.join(",", names),
+                "ranges",
+                LongStream.range(0, slices)
+                        .mapToObj(slice -> (left + 2 * slice) + ":" + (left + 2 * slice + 1))
+                        .collect(Collectors.joining(",")));
+        pull(node, source, options).join();
+        List<Long> before = List.of(readRangeBytes(node), readRangeBytes(source));
+
+        measure(slices + " ranges of " + tables + " tables", () -> pull(node, source, options)
+                .join());
+
+        List<Long> kept = List.of(
+                (readRangeBytes(node) - before.get(0)) / tables / slices,
+                (readRangeBytes(source) - before.get(1)) / tables / slices);
+        System.out.println("Bytes kept for each range and table, on the coordinator and on the source: " + kept);
+        assertThat(kept).allMatch(bytes -> bytes < 200);
+    }
+
+    /** Sums the live ranges, tokens and repair states. The whole heap also has the memtables of the repair's history. */
+    private long readRangeBytes(String node) throws Exception {
+        String histogram = (String) Objects.requireNonNull(jmx.get(node))
+                .invoke(
+                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                        "gcClassHistogram",
+                        new Object[] {new String[0]},
+                        new String[] {String[].class.getName()});
+        return histogram
+                .lines()
+                .filter(line ->
+                        line.contains(" org.apache.cassandra.dht.") || line.contains(" org.apache.cassandra.repair."))
+                .mapToLong(line -> Long.parseLong(line.strip().split(" +", -1)[2]))
+                .sum();
+    }
+
     private long measure(String label, Runnable action) {
         long before = count(NEW, RECEIVED);
         long cpu = readCpuMillis();

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
 import io.convoy.engine.cassandra.model.TestClusters;
@@ -56,5 +57,20 @@ class WorkRatesTest {
                         TestClusters.orders(TestClusters.target(nodes, Optional.of("dc_old"))),
                         Optional.of(ring.build()))
                 .firstMigration();
+    }
+
+    @Test
+    void aPassIsEstimatedWithTheNodesLimitOnlyIfThatIsLower() {
+        long bytes = 1L << 40;
+        Duration usual = WorkRates.DEFAULT.estimatePulls(bytes);
+
+        assertThat(WorkRates.DEFAULT
+                        .withValidationLimit(Optional.of(ByteSize.parse("16MiB")))
+                        .estimatePulls(bytes))
+                .isEqualTo(usual.multipliedBy(2));
+        assertThat(WorkRates.DEFAULT
+                        .withValidationLimit(Optional.of(ByteSize.parse("64MiB")))
+                        .estimatePulls(bytes))
+                .isEqualTo(usual);
     }
 }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PullPlannerTest {
@@ -59,5 +60,13 @@ class PullPlannerTest {
             }
             assertThat(endsByStart).isEmpty();
         }
+    }
+
+    /** Each side has six nodes of 2 TB with 256 tokens, and three replicas. */
+    @ParameterizedTest
+    @CsvSource({"10, 4096", "200, 256", "800, 64"})
+    void manyTablesGetFewerSectors(int tables, int sectors) {
+        assertThat(PullJob.chooseSectors(12 * 256, 0.5, tables, 1_900_000_000_000L))
+                .isEqualTo(sectors);
     }
 }

@@ -34,4 +34,16 @@ class RepairAttemptsTest {
         assertThat(made.hasReachedLimit()).isTrue();
         assertThat(made.lastFailure()).isEqualTo("try 5");
     }
+
+    @Test
+    void theDeadlineOfAStandstillDoublesWithEachHangButNotWithOtherFailures() {
+        assertThat(RepairAttempts.NONE.withFailure("a node died").standstillDeadline())
+                .hasMinutes(2);
+        assertThat(RepairAttempts.NONE
+                        .withHang()
+                        .withFailure("it hung")
+                        .withHang()
+                        .standstillDeadline())
+                .hasMinutes(8);
+    }
 }
