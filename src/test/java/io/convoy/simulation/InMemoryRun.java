@@ -1,6 +1,5 @@
 package io.convoy.simulation;
 
-import com.google.common.collect.Maps;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
@@ -223,16 +222,6 @@ final class InMemoryRun implements RunTriggers {
         ((Map<?, ?>) StandIns.call(changed, "changes"))
                 .forEach((key, json) ->
                         notes.compute((String) key, (unused, old) -> (String) ((Optional<?>) json).orElse(null)));
-    }
-
-    /** Runs work that also sees these notes, and whose changes go only to them. */
-    void withSeparateNotes(Map<String, String> separate, Runnable work) {
-        NavigableMap<String, String> original = new TreeMap<>(notes);
-        notes.putAll(separate);
-        work.run();
-        separate.putAll(Maps.filterEntries(notes, note -> !note.getValue().equals(original.get(note.getKey()))));
-        notes.clear();
-        notes.putAll(original);
     }
 
     Optional<String> findComment(ConfirmationStore.GateId gate) {

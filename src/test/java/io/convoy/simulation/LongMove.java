@@ -123,6 +123,10 @@ public final class LongMove {
         wakeUp();
     }
 
+    public boolean isClusterWorking() {
+        return nextCompletion.isPresent();
+    }
+
     public boolean hasAnsweredEarly() {
         return people.hasAnsweredEarly();
     }
@@ -169,9 +173,8 @@ public final class LongMove {
         // An amendment may edit a step that has begun, whose time and estimate must still count once.
         PlannedStep current = position.plan().steps().get(position.step());
         PlannedStep step = firstVersions.computeIfAbsent(current.id(), key -> current);
-        if (people.hasAnsweredEarly() || GateWaits.of(world.cluster()).waivesPointOfNoReturn()) {
-            convoy.checkNetworkForPointOfNoReturn();
-        }
+        convoy.checkNetworkBeforePoll(
+                people.hasAnsweredEarly() || GateWaits.of(world.cluster()).waivesPointOfNoReturn());
         Optional<Attempt> attempt = convoy.poll();
         convoy.get(SimulatedWebhook.class).takeAgreedPurpose().ifPresent(purpose -> followWebhook(position, purpose));
         world.assertSafe(position);
@@ -246,6 +249,10 @@ public final class LongMove {
             return;
         }
         Duration limit = people.hasOpenQuestion() ? LONGEST_SKIP_FOR_PEOPLE : world.longestSkip();
+        if (activity.contains("after a gap in Convoy's readings")) {
+            // The omitted polls were that gap, and further ones would renew it.
+            limit = SHORTEST_STALL.dividedBy(2);
+        }
         tables.nextPollAt = now.plus(max(interval, idleTime.compareTo(limit) < 0 ? idleTime : limit));
     }
 

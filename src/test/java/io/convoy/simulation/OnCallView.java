@@ -1,42 +1,36 @@
 package io.convoy.simulation;
 
+import io.convoy.engine.cassandra.connection.UnreachableClusterException;
+import io.convoy.engine.cassandra.connection.UnreachableException;
+import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.store.NoteStore;
+import io.convoy.migration.nodestatus.ObservedNode;
+import io.convoy.migration.nodestatus.StatusProbe;
 import io.convoy.program.scheduling.state.MigrationStatusService;
 import io.convoy.program.scheduling.today.ActionItem;
 import io.convoy.program.scheduling.today.RunItems;
 import io.convoy.program.scheduling.triage.RunSignals;
 import io.convoy.program.scheduling.triage.RunSignalsReader;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.convoy.program.scheduling.triage.VisibleConditions;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/**
- * What the person on call sees after a series of network checks. The server checks every ten seconds, which a simulation cannot
- * afford. The results stay in this view, so that the run does not act on a diagnosis that is hours old.
- */
+/** What the person on call sees. */
 public final class OnCallView {
 
     private final SimulatedConvoy convoy;
     private final Beans beans;
-    private final Map<String, String> monitorNotes = new HashMap<>();
 
     public OnCallView(SimulatedConvoy convoy, Beans beans) {
         this.convoy = convoy;
         this.beans = beans;
     }
 
-    public void checkNetwork() {
-        convoy.tables.withSeparateNotes(monitorNotes, convoy::checkNetwork);
-    }
-
     public Optional<RunSignals> readSignals() {
-        return read(() -> beans.get(RunSignalsReader.class).read(convoy.tables.current(), Condition.Audience.FLEET));
+        return beans.get(RunSignalsReader.class).read(convoy.tables.current(), Condition.Audience.FLEET);
     }
 
     /** Returns what a tenant may read, without the redaction that the rows of earlier releases need. */
@@ -51,19 +45,30 @@ public final class OnCallView {
     }
 
     public List<Incident> listIncidents() {
-        return read(() -> Incident.listIn(beans.get(NoteStore.class).open(convoy.id())));
+        return Incident.listIn(beans.get(NoteStore.class).open(convoy.id()));
     }
 
     public List<ActionItem> listToday() {
         Run run = convoy.tables.current();
-        return read(() -> RunItems.list(
+        return RunItems.list(
                 beans.get(MigrationStatusService.class).readRun(run),
-                beans.get(NoteStore.class).open(run.id())));
+                beans.get(NoteStore.class).open(run.id()));
     }
 
-    private <T> T read(Supplier<T> reader) {
-        List<T> result = new ArrayList<>();
-        convoy.tables.withSeparateNotes(monitorNotes, () -> result.add(reader.get()));
-        return result.get(0);
+    public List<Condition> listReportedConditions() {
+        return VisibleConditions.listReported(
+                convoy.run(), beans.get(NoteStore.class).open(convoy.id()), Condition.Audience.FLEET);
+    }
+
+    /** Probes the nodes. The list is empty if no node answers, which the server reports as a failed probe. */
+    public List<ObservedNode> readNodeStatus() {
+        try {
+            return beans.list(StatusProbe.class).stream()
+                    .filter(probe -> probe.supports(convoy.entry()))
+                    .flatMap(probe -> probe.observeNodes(convoy.entry()).stream())
+                    .toList();
+        } catch (UnreachableException | UnreachableClusterException | UnreachableKafkaException e) {
+            return List.of();
+        }
     }
 }

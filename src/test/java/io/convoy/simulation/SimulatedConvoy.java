@@ -5,6 +5,7 @@ import io.convoy.common.base.Digest;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.RunId;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.lease.LeaseKind;
 import io.convoy.migration.execution.lease.LeaseReconciler;
 import io.convoy.migration.execution.notes.FreezeCycle;
@@ -130,6 +131,7 @@ public final class SimulatedConvoy {
 
     /** Polls the run, and returns the attempt if its step was called and the outcome was stored. */
     public Optional<Attempt> poll() {
+        hideOmittedPolls();
         Position position = position();
         long epoch = tables.current().epoch();
         execute(() -> get(Runner.class).poll(new FiredTrigger(id(), "simulation")));
@@ -148,19 +150,25 @@ public final class SimulatedConvoy {
         return stored;
     }
 
-    /** The server checks the network every ten seconds. The simulation does so at this gate, and until a fault found there has ended. */
-    public void checkNetworkForPointOfNoReturn() {
-        if (position().currentSteps(GeneralStep.PointOfNoReturn.class).findAny().isPresent()
+    /** Checks the network after a failed attempt, until a fault has ended, and at a point of no return that may pass without a person. */
+    public void checkNetworkBeforePoll(boolean isUnattended) {
+        if ((isUnattended
+                        && position()
+                                .currentSteps(GeneralStep.PointOfNoReturn.class)
+                                .findAny()
+                                .isPresent())
+                || run().conditions().list().stream().anyMatch(condition -> condition.hasCode(RunCode.STEP_FAILED))
                 || !NetworkStatus.listConfirmed(get(NoteStore.class).open(id())).isEmpty()) {
-            execute(this::checkNetwork);
+            checkNetwork();
         }
     }
 
-    void checkNetwork() {
+    /** The server checks the network every ten seconds. The simulation does so whenever the situation has changed. */
+    public void checkNetwork() {
         Position position = position();
-        GeneralStep.JoinNetworks.findIn(position.plan())
+        execute(() -> GeneralStep.JoinNetworks.findIn(position.plan())
                 .ifPresent(network ->
-                        StandIns.call(get(beans.findType("NetworkMonitor")), "checkRun", id(), position, network));
+                        StandIns.call(get(beans.findType("NetworkMonitor")), "checkRun", id(), position, network)));
     }
 
     /** Ends the omission of idle polls and checks, because something has happened that the server would soon see. */
@@ -230,6 +238,15 @@ public final class SimulatedConvoy {
         kill(downtime);
         backup.restore();
         get(RestoredRuns.class).stopAll(backup.takenAt.toString());
+    }
+
+    /** The runner takes a late poll for a sign that Convoy was down, which an omitted poll is not. */
+    private void hideOmittedPolls() {
+        if (state() instanceof RunState.Waiting waiting
+                && downUntil.isBefore(run().changedAt())
+                && VirtualTime.since(waiting.until()).compareTo(SERVERS_OBSERVATION_INTERVAL) > 0) {
+            tables.writeState(run(), waiting.waits(VirtualTime.now(), waiting.reason()), run().changedAt());
+        }
     }
 
     private void stayDown(Duration downtime) {

@@ -129,7 +129,7 @@ final class FleetMove {
         PlannedStep step = position.plan().steps().get(position.step());
         if (activity != Activity.CLOSED_WINDOWS || member.open().isOpenFor(Duration.ZERO, VirtualTime.now())) {
             // As an event, the check does not delay the poll.
-            VirtualTime.after(Duration.ZERO, convoy::checkNetworkForPointOfNoReturn);
+            VirtualTime.after(Duration.ZERO, () -> convoy.checkNetworkBeforePoll(true));
             VirtualTime.advanceTo(VirtualTime::now);
         }
         recordTime();

@@ -14,8 +14,12 @@ public enum Invariant {
     WINDOWS,
     /** When the faults end, the run ends, or names a remedy that works. */
     LIVENESS,
-    /** A move without faults needs only answers. */
+    /** After only ordinary events, a move needs no retry, waiver or override. */
     AUTONOMY,
+    /** A node that is named as down was down, and harm that is stated as a fact has happened. */
+    TRUTH,
+    /** A run that has stood still for an hour is in {@code today}, with the node and a remedy. */
+    SILENCE,
     /** Triage never denies harm that the servers have shown for two minutes. */
     TRIAGE,
     /** A move without faults records no incident, and shows only its gates in {@code today}. */

@@ -11,6 +11,7 @@ import io.convoy.program.scheduling.today.ActionItem;
 import io.convoy.program.scheduling.today.Remedy;
 import io.convoy.program.scheduling.triage.RunSignals;
 import io.convoy.program.scheduling.triage.Triage;
+import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.OnCallView;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
@@ -37,27 +38,40 @@ public final class OnCallInvariants {
     private final SimulatedConvoy convoy;
     private final Map<Harm, Instant> harmedSince = new LinkedHashMap<>();
     private final Set<List<Object>> situations = new HashSet<>();
+    private final TruthInvariants truth;
+    private Map<String, NodeHealth> nodes = Map.of();
     private boolean hasHadFault;
     private boolean isInspecting;
 
     public OnCallInvariants(World world, SimulatedConvoy convoy) {
         this.world = world;
         this.convoy = convoy;
+        this.truth = new TruthInvariants(world, convoy);
         this.hasHadFault = world.hasBuiltInFault();
     }
 
     public void noticeFault() {
         hasHadFault = true;
-        observe();
+        inspectIfNew();
     }
 
     /** Is called after every poll. */
     public void observe() {
+        if (isObservable()) {
+            truth.recordPoll();
+        }
+        inspectIfNew();
+    }
+
+    private void inspectIfNew() {
         if (!(convoy.state() instanceof RunState.Active state)) {
             return;
         }
         updateHarms();
         List<String> codes = listCodes();
+        if (convoy.isUp() && codes.stream().anyMatch(NodeClaims::claimsMissing)) {
+            truth.checkConditions(new OnCallView(convoy, world.beans()).listReportedConditions());
+        }
         if (!hasHadFault && !codes.isEmpty() && situations.add(List.of(state.step(), codes))) {
             requireQuiet(new OnCallView(convoy, world.beans()));
         }
@@ -67,12 +81,16 @@ public final class OnCallInvariants {
             throw Invariant.PROTECTION.violated(
                     "privacy", atStep("a tenant can read the reason of the program's hold"));
         }
+        boolean isLinkOpen = convoy.get(ConvoyLink.class).isOpen();
         if (!isInspecting
-                && (!hasHadFault || !harmedSince.isEmpty())
+                && convoy.isUp()
+                && (!hasHadFault || !harmedSince.isEmpty() || !codes.isEmpty() || !isLinkOpen)
                 && situations.add(List.of(
                         state.step(),
                         state.direction(),
                         state.isDriven(),
+                        isLinkOpen,
+                        nodes,
                         codes,
                         new HashSet<>(harmedSince.keySet())))) {
             inspect();
@@ -86,24 +104,28 @@ public final class OnCallInvariants {
         isInspecting = true;
         VirtualTime.after(FIRST_CHECK, () -> {
             if (isObservable()) {
-                view.checkNetwork();
+                convoy.checkNetwork();
             }
         });
         VirtualTime.after(GRACE_TIME, () -> {
             isInspecting = false;
             if (isObservable()) {
-                view.checkNetwork();
+                convoy.checkNetwork();
                 updateHarms();
                 view.readSignals().ifPresent(signals -> judge(signals, start));
+                if (situations.add(List.of(nodes, listCodes()))) {
+                    truth.checkStatus(view.readNodeStatus());
+                }
                 if (!hasHadFault) {
                     requireQuiet(view);
                 }
-                observe();
+                inspectIfNew();
             }
         });
     }
 
     private void judge(RunSignals signals, Instant start) {
+        truth.checkTriage(signals);
         signals.conditions().stream()
                 .filter(condition -> condition.concern() != Concern.SCHEDULE)
                 .forEach(condition -> convoy.get(Trace.class).record("on call: " + condition.code()));
@@ -126,6 +148,7 @@ public final class OnCallInvariants {
 
     private void updateHarms() {
         Set<Harm> harms = world.listHarms().collect(Collectors.toCollection(LinkedHashSet::new));
+        nodes = truth.recordWorld(harms);
         harmedSince.keySet().retainAll(harms);
         harms.forEach(harm -> harmedSince.putIfAbsent(harm, VirtualTime.now()));
     }

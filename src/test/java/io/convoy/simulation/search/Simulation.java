@@ -40,6 +40,7 @@ final class Simulation {
             Optional<Violation> violation,
             List<Trace.Line> trace,
             String end,
+            boolean isOrdinary,
             Set<Exemption> exemptions,
             Coverage coverage) {
 
@@ -65,6 +66,8 @@ final class Simulation {
     private final UnattendedGateInvariants gates;
     private final WindowInvariants windows;
     private final RestInvariants rest;
+    private final SilenceInvariant silence;
+    private final Interventions interventions;
     private final Set<String> reachedSteps = new HashSet<>();
     private String step = "";
     private Instant steppedAt = VirtualTime.now();
@@ -83,6 +86,8 @@ final class Simulation {
         this.operator = new OnCallOperator(convoy, world);
         this.trace = convoy.get(Trace.class);
         this.rest = new RestInvariants(convoy, time -> WindowInvariants.isClosed(options, time));
+        this.interventions = new Interventions(world);
+        this.silence = new SilenceInvariant(world, convoy);
         this.onCall = new OnCallInvariants(world, convoy);
         this.gates = new UnattendedGateInvariants(world, convoy, move::hasAnsweredEarly);
         if (GateOptions.hasLongQuietTime(options)) {
@@ -102,6 +107,7 @@ final class Simulation {
                 violation,
                 simulation.trace.lines(),
                 simulation.convoy.state().word(),
+                simulation.interventions.isOrdinary(),
                 Exemption.drainApplied(),
                 simulation.coverage);
     }
@@ -157,6 +163,8 @@ final class Simulation {
                         + convoy.state().reason());
                 world.checkInvariants(convoy.isUp());
                 onCall.observe();
+                silence.checkPoll(attempt, move.isClusterWorking());
+                interventions.checkState(convoy);
                 attempt.ifPresent(polled -> gates.observe(position, polled));
                 windows.checkPoll(convoy, position, polledAt, attempt);
                 attempt.ifPresent(polled -> rest.checkPoll(position, polledAt, polled));
@@ -168,6 +176,7 @@ final class Simulation {
         Instant end = Collections.max(List.of(faultsEndAt, VirtualTime.now())).plus(TIME_TO_RESTORE_LEASES);
         VirtualTime.advanceTo(() -> end);
         rest.checkEnd();
+        interventions.checkWaivers(convoy);
         world.checkEnd(convoy.state());
     }
 
@@ -209,6 +218,8 @@ final class Simulation {
         Instant end = VirtualTime.now().plus(event.arguments().duration(Fault.DURATION));
         faultsEndAt = Collections.max(List.of(faultsEndAt, end));
         hasHadFault = true;
+        interventions.checkWaivers(convoy);
+        interventions.recordFault(event);
         trace.record("FAULT " + event);
         findFault(event).action().accept(event.arguments());
         onCall.noticeFault();

@@ -11,6 +11,8 @@ final class Tally {
         final Map<String, Integer> ends = new TreeMap<>();
         final Map<String, Integer> exemptions = new TreeMap<>();
         final Coverage coverage = new Coverage();
+        int ordinaryMoves;
+        int assistedMoves;
     }
 
     private final Map<String, Totals> byStrategy = new TreeMap<>();
@@ -19,6 +21,8 @@ final class Tally {
         Totals totals = byStrategy.computeIfAbsent(result.scenario().strategy().name(), name -> new Totals());
         totals.ends.merge(result.violation().isPresent() ? "failed" : result.end(), 1, Integer::sum);
         result.exemptions().forEach(exemption -> totals.exemptions.merge(exemption.word(), 1, Integer::sum));
+        totals.ordinaryMoves += result.isOrdinary() ? 1 : 0;
+        totals.assistedMoves += result.hasSymptom("autonomy/retry") || result.hasSymptom("autonomy/waiver") ? 1 : 0;
         totals.coverage.addAll(result.coverage());
     }
 
@@ -27,6 +31,8 @@ final class Tally {
             Strategy strategy = Strategy.named(name);
             out.println(name);
             out.println("  moves by end: " + totals.ends);
+            out.println("  ordinary moves that needed a retry or a waiver: " + totals.assistedMoves + " of "
+                    + totals.ordinaryMoves);
             out.println("  moves by exemption: " + totals.exemptions);
             out.println("  unreached steps: " + totals.coverage.listUnreachedSteps(strategy));
             out.println("  unreached undo steps: " + totals.coverage.listUnreachedUndoSteps());

@@ -9,6 +9,7 @@ import io.convoy.simulation.LongMoveWorld;
 import io.convoy.simulation.SimulatedConvoy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -65,8 +66,21 @@ public interface World extends LongMoveWorld {
         return false;
     }
 
+    /** Returns whether owners answer that all clients have moved although one has not, which is against the manual. */
+    default boolean hasForgottenClient() {
+        return false;
+    }
+
     /** Lists what harms clients or data now. It is called after every poll and fault. */
     Stream<Harm> listHarms();
+
+    /** Returns the running nodes by their addresses. */
+    Map<String, NodeHealth> listRunningNodes();
+
+    /** Lists the addresses of the nodes on which an operation hangs. */
+    default List<String> listHangingNodes() {
+        return List.of();
+    }
 
     /** Lists the clients that the servers have shown, and that should work on the new side at the point of no return, but do not. */
     List<String> listUnmovedClients();

@@ -58,6 +58,8 @@ public final class AddDatacenterStrategy implements Strategy {
     /** A further datacenter at the old site, which keeps its nodes and clients. */
     private static final Choice STAYING = Choice.ofRare("staying", "no", "yes", 12);
 
+    private static final Choice VALIDATIONS = Choice.ofRare("validations", "unlimited", "limited", 10);
+
     public static final Choice REAPER = Choice.ofRare("reaper", "no", "yes", 12);
     public static final Choice ROLES = Choice.ofRare("roles", "unlimited", "limited", 12);
     public static final Choice VIEW = Choice.ofRare("view", "no", "yes", 25);
@@ -116,6 +118,7 @@ public final class AddDatacenterStrategy implements Strategy {
                 REAPER,
                 ROLES,
                 VIEW,
+                VALIDATIONS,
                 PLANNED_BY);
     }
 
@@ -158,6 +161,9 @@ public final class AddDatacenterStrategy implements Strategy {
         }
         if (options.is(REAPER, "yes")) {
             ring.addReaper();
+        }
+        if (options.is(VALIDATIONS, "limited")) {
+            ring.limitValidations();
         }
         if (options.is(ROLES, "limited")) {
             ring.limitRoles();

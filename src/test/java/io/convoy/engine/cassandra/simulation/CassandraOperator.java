@@ -39,7 +39,7 @@ final class CassandraOperator {
 
     private final SimulatedCluster cluster;
     private final ServerRing ring;
-    private final SimulatedConvoy convoy;
+    final SimulatedConvoy convoy;
 
     CassandraOperator(SimulatedCluster cluster, SimulatedConvoy convoy) {
         this.cluster = cluster;

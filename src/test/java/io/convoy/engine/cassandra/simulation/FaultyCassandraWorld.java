@@ -16,6 +16,7 @@ import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.Harm;
+import io.convoy.simulation.search.NodeHealth;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,12 +27,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The world in which the simulator searches moves to a new datacenter. */
 class FaultyCassandraWorld extends BusyCassandraWorld implements World {
 
     private static final Choice STRAY_KIND = Choice.of("kind", "busy", "idle", "crashing");
+
+    private static final Choice LOST_TREES = Choice.of("count", 1, 2, 3);
 
     /** Faults that destroy data, or that matter only together with others, are drawn more often. */
     private static final Map<String, Integer> FREQUENCIES = Map.of(
@@ -138,7 +142,8 @@ class FaultyCassandraWorld extends BusyCassandraWorld implements World {
 
     @Override
     public List<Fault> listScriptedFaults() {
-        return new ComparisonFaults(simulated).list();
+        return Stream.concat(new ComparisonFaults(simulated).list().stream(), new HangFaults(simulated).list().stream())
+                .toList();
     }
 
     private static List<Fault> repeat(List<Fault> family) {
@@ -231,5 +236,25 @@ class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     public Duration longestSkip() {
         // The polls during a repair are not idle: they renew the lease that refuses permits.
         return Duration.ofMinutes(simulated.repairs.isAnyRunning() ? 10 : 15);
+    }
+
+    @Override
+    public Map<String, NodeHealth> listRunningNodes() {
+        NodeHealth health =
+                simulated.ring.partitionedSince.equals(Instant.MAX) ? NodeHealth.HEALTHY : NodeHealth.CUT_OFF;
+        return simulated.ring.members.stream()
+                .filter(server -> server.isUp)
+                .collect(Collectors.toMap(server -> server.address, server -> health));
+    }
+
+    @Override
+    public List<String> listHangingNodes() {
+        return simulated.repairs.listHangingCoordinators();
+    }
+
+    @Override
+    public List<Fault> listIndependentFaults() {
+        return List.of(Fault.of(
+                "lose-merkle-tree", chosen -> simulated.repairs.treesToLose += chosen.number(LOST_TREES), LOST_TREES));
     }
 }

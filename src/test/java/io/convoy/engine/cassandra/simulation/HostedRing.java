@@ -38,8 +38,14 @@ public final class HostedRing {
         return cluster.membership.allocateAddress();
     }
 
+    /** Gives validations the default limit of Cassandra 3.11, which is half of the rate that the plan assumes. */
+    void limitValidations() {
+        cluster.repairs.validationRate = 16 << 20;
+    }
+
     void addReaper() {
-        SimulatedReaper.serve(cluster.reaper, beans);
+        SimulatedReaper.serve(
+                cluster.reaper, beans, () -> cluster.ring.listOwners().keySet());
     }
 
     void limitRoles() {

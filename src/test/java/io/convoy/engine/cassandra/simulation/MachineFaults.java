@@ -8,7 +8,9 @@ import io.convoy.simulation.search.Chosen;
 import io.convoy.simulation.search.Fault;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -28,6 +30,7 @@ final class MachineFaults {
 
     private static final Choice SURVIVORS = Choice.of("survivors", "fast", "overloaded");
     private static final Duration OVERLOAD_TIME = Duration.ofMinutes(90);
+    private static final Duration STARTUP_TIME = Duration.ofMinutes(1);
     private static final Duration REBOOT_TIME = Duration.ofMinutes(3);
 
     private final SimulatedCluster cluster;
@@ -160,6 +163,17 @@ final class MachineFaults {
     private void restart(Server server, Duration time) {
         takeDown(server, time, server::forgetMemory);
         server.forgetMemory();
+        Duration startup = Collections.min(List.of(STARTUP_TIME, time.dividedBy(2)));
+        enterModeAfter(time.minus(startup), server, "STARTING");
+        enterModeAfter(time.minus(startup.dividedBy(2)), server, "NORMAL");
+        VirtualTime.after(time, () -> server.startingMode = Optional.empty());
+    }
+
+    private void enterModeAfter(Duration delay, Server server, String mode) {
+        VirtualTime.after(delay, () -> {
+            server.startingMode = Optional.of(mode);
+            operator.convoy.wakeUp();
+        });
     }
 
     private void takeDown(Server server, Duration time, Runnable beforeReturn) {

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,10 +34,13 @@ final class Repairs {
 
     private static final double STREAMED_BYTES_PER_ROW = 16 << 10;
     private static final int OVERLOAD_FACTOR = 16;
+    private static final String VALIDATIONS =
+            "type=ThreadPools,path=internal,scope=ValidationExecutor,name=CompletedTasks";
 
     /** For each datacenter, the bytes that its nodes have validated as the receivers of repairs, even if a stream then failed. */
     private final Map<String, Double> bytesValidated = new TreeMap<>();
 
+    double validationRate = VALIDATION_BYTES_PER_SECOND;
     double bytesStreamed;
 
     /** Until when the nodes are so busy that they build their trees slowly. */
@@ -47,6 +51,17 @@ final class Repairs {
 
     /** Whether a repair has exchanged data between the staying datacenter and another. */
     boolean hasMixedStayingData;
+
+    /** How many of the next commands wait for ever for a Merkle tree that the network has lost. */
+    int treesToLose;
+
+    /** Until when another tool's repair runs on the first node. */
+    Instant foreignRepairUntil = Instant.MIN;
+
+    /** Until when the next command's stream stands still. It outlasts its command. */
+    Instant stalledStreamUntil = Instant.MIN;
+
+    private List<Server> stalledNodes = List.of();
 
     private final SimulatedCluster cluster;
     private final ServerRing ring;
@@ -64,6 +79,8 @@ final class Repairs {
         final List<Transfer> transfers = new ArrayList<>();
         final List<Runnable> commits = new ArrayList<>();
         boolean isSlow;
+        boolean isHanging;
+        boolean isStreaming;
 
         /** Until the trees are built, this leaves out the wait for other streams. */
         Instant endsAt = Instant.MAX;
@@ -103,6 +120,9 @@ final class Repairs {
             cluster.allowance.recordPull(coordinator.datacenter);
         }
         Command command = new Command(request);
+        if (command.sessions.containsKey(listStalledNodes())) {
+            throw Invariant.PROTECTION.violated("repair-repeated-early", stalledNodes + " still have a stream");
+        }
         command.sessions.entrySet().stream()
                 .flatMap(session -> request.findFailure(session.getKey(), session.getValue()).stream())
                 .findFirst()
@@ -162,10 +182,11 @@ final class Repairs {
         Instant prepared =
                 command.startedAt.plus(ClusterShape.ROUND_TRIP).plus(HISTORY_WRITE_TIME.multipliedBy(historyRows));
         Instant end = prepared;
-        double rate = VALIDATION_BYTES_PER_SECOND / (command.isSlow ? OVERLOAD_FACTOR : 1);
+        double rate = validationRate / (command.isSlow ? OVERLOAD_FACTOR : 1);
         for (Map.Entry<List<Server>, List<Span>> session : command.sessions.entrySet()) {
             double seconds = command.measure(session.getValue()) / rate + command.tables.size() * SECONDS_PER_TREE;
             for (Server server : session.getKey()) {
+                server.count(VALIDATIONS, 1);
                 server.validatesUntil = max(prepared, server.validatesUntil).plusMillis((long) (1e3 * seconds));
                 end = max(end, server.validatesUntil);
             }
@@ -175,6 +196,17 @@ final class Repairs {
 
     /** A sender streams what its files hold now, including a tombstone that its tree has ignored. */
     private void stream(Command command) {
+        if (treesToLose > 0 && !command.request.isSet("paxosOnly")) {
+            treesToLose--;
+            command.isHanging = true;
+            return;
+        }
+        if (stalledNodes.isEmpty() && VirtualTime.now().isBefore(stalledStreamUntil)) {
+            stalledNodes = command.sessions.keySet().iterator().next();
+            command.isHanging = true;
+            return;
+        }
+        command.isStreaming = true;
         command.sessions.forEach((replicas, spans) -> command.listReceivers(replicas)
                 .forEach(receiver -> bytesValidated.merge(receiver.datacenter, command.measure(spans), Double::sum)));
         if (command.transfers.stream().flatMap(each -> each.rows().stream()).anyMatch(row -> row.failsRepairs)) {
@@ -226,7 +258,7 @@ final class Repairs {
 
     private void continueAt(Instant time, Command command, Runnable phase) {
         VirtualTime.schedule(time, () -> {
-            if (running.contains(command)) {
+            if (running.contains(command) && !command.isHanging) {
                 phase.run();
             }
         });
@@ -238,6 +270,7 @@ final class Repairs {
 
     Optional<Instant> findNextCompletion() {
         return running.stream()
+                .filter(command -> !command.isHanging)
                 .map(command -> command.endsAt.plusMillis(
                         cluster.shape.hasCoarseClock()
                                 ? command.startedAt.until(command.endsAt, ChronoUnit.MILLIS) / LATENESS_DIVISOR
@@ -257,7 +290,7 @@ final class Repairs {
     }
 
     boolean isAnyRunning() {
-        return !running.isEmpty();
+        return !running.isEmpty() || !listStalledNodes().isEmpty();
     }
 
     boolean isSlowOneRunning() {
@@ -268,10 +301,65 @@ final class Repairs {
         fail(command -> !command.sessions.keySet().stream().allMatch(ring::areConnected), "An endpoint died");
     }
 
+    /** A command that has yet to reach the table hangs, because its thread dies. */
     void failCommandsOf(Table dropped) {
+        running.stream()
+                .filter(command -> command.tables.indexOf(dropped) > 0
+                        && !command.isStreaming
+                        && !command.request.isSet("paxosOnly"))
+                .forEach(command -> command.isHanging = true);
         fail(
-                command -> command.request.keyspace().equals(dropped.keyspace()),
+                command -> !command.isHanging && command.request.keyspace().equals(dropped.keyspace()),
                 "Table with id " + dropped.id() + " was dropped");
+    }
+
+    List<String> listHangingCoordinators() {
+        return running.stream()
+                .filter(command -> command.isHanging)
+                .map(command -> command.request.coordinator().address)
+                .toList();
+    }
+
+    List<Server> listStalledNodes() {
+        return VirtualTime.now().isBefore(stalledStreamUntil) ? stalledNodes : List.of();
+    }
+
+    Stream<Integer> listNumbersCoordinatedBy(Server server) {
+        return Stream.concat(
+                Stream.of(Integer.MAX_VALUE)
+                        .filter(foreign -> server.equals(ring.members.get(0))
+                                && VirtualTime.now().isBefore(foreignRepairUntil)),
+                running.stream()
+                        .filter(command -> command.request.coordinator().equals(server))
+                        .map(command -> command.number));
+    }
+
+    /** Lists the nodes with which this one exchanges data now. */
+    List<Server> listStreamPeers(Server server) {
+        return Stream.concat(
+                        Stream.of(listStalledNodes()),
+                        running.stream()
+                                .filter(command -> command.isStreaming)
+                                .flatMap(command -> command.sessions.keySet().stream()))
+                .filter(replicas -> replicas.contains(server))
+                .flatMap(List::stream)
+                .filter(peer -> !peer.equals(server))
+                .distinct()
+                .toList();
+    }
+
+    /** Ends every repair in which the node takes part, because it also forgets their parent sessions. */
+    int terminateAll(Server server) {
+        if (VirtualTime.now().isBefore(foreignRepairUntil)) {
+            throw Invariant.PROTECTION.violated("foreign-repair-ended", "another tool's repair may include " + server);
+        }
+        if (!listHangingCoordinators().contains(server.address)) {
+            throw Invariant.AUTONOMY.violated("healthy-repair-ended", "no repair of " + server + " hangs");
+        }
+        fail(
+                command -> command.sessions.keySet().stream().anyMatch(replicas -> replicas.contains(server)),
+                "Terminate session is called");
+        return 0;
     }
 
     private void fail(Predicate<Command> selection, String reason) {

@@ -56,6 +56,9 @@ final class Server {
     List<String> seeds = List.of("127.0.1.1");
     boolean isUp = true;
 
+    /** The mode that JMX reports while the node starts. It is NORMAL before gossip has settled. */
+    Optional<String> startingMode = Optional.empty();
+
     /** Whether the machine is gone for good, with its disk. */
     boolean isLost;
 

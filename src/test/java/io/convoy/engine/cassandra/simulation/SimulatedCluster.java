@@ -64,6 +64,9 @@ public final class SimulatedCluster {
     private final PriorityQueue<Instant> completions = new PriorityQueue<>();
     private Operation<Optional<String>> latestOperation = new Operation<>();
 
+    /** How long the next decommission stands still. */
+    Duration decommissionDelay = Duration.ZERO;
+
     SimulatedCluster(ClusterShape shape, Random random) {
         this(shape, random, random, new ConvoyLink());
     }

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.simulation;
 
+import com.google.common.collect.Sets;
 import io.convoy.Stubs;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.simulation.VirtualTime;
@@ -51,6 +52,11 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
     @Override
     public @Nullable Object answer(String method, Object[] arguments) throws IOException {
         VirtualTime.spend(ClusterShape.ROUND_TRIP);
+        Optional<Server> starting = Optional.ofNullable(cluster.ring.machines.get(address))
+                .filter(machine -> machine.startingMode.isPresent() && machine.outages == 1 && cluster.link.isOpen());
+        if (starting.isPresent()) {
+            return answerWhileStarting(starting.get(), method, arguments);
+        }
         Server server = cluster.findRunning(address)
                 .filter(any -> cluster.link.isOpen())
                 .orElseThrow(() -> new ConnectException("Connection refused"));
@@ -67,6 +73,31 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             case "queryNames" -> listMetrics(server, bean);
             case "invoke" -> invoke(server, (String) arguments[1], (Object[]) arguments[2]);
             default -> throw new AssertionError("The simulation has no JMX method " + method);
+        };
+    }
+
+    /** A starting node sees only itself, and has not loaded its schema at first. Its other MBeans are not simulated. */
+    private Object answerWhileStarting(Server server, String method, Object[] arguments) throws IOException {
+        if (method.equals("getAttributes")) {
+            AttributeList values = new AttributeList();
+            for (String name : (String[]) arguments[1]) {
+                values.add(new Attribute(
+                        name, answerWhileStarting(server, "getAttribute", new Object[] {arguments[0], name})));
+            }
+            return values;
+        }
+        String mode = server.startingMode.orElseThrow();
+        return switch (method.equals("getAttribute") ? (String) arguments[1] : method) {
+            case "OperationMode" -> mode;
+            case "LiveNodes" -> List.of(address);
+            case "UnreachableNodes" -> listAddresses(member -> mode.equals("NORMAL") && !member.equals(server));
+            case "JoiningNodes", "LeavingNodes", "MovingNodes" -> List.of();
+            case "LoadMap" -> Map.of();
+            case "Uptime" -> 30_000L;
+            case "SchemaVersion" -> (mode.equals("NORMAL") ? cluster.ring.schemaVersion : new UUID(0, 0)).toString();
+            case Server.NATIVE_TRANSPORT -> false;
+            case "Datacenter" -> server.datacenter;
+            default -> throw new IOException("The node is starting");
         };
     }
 
@@ -109,6 +140,7 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             case "Count", "Value" -> readMetric(server, bean);
             case "99thPercentile" -> 5_000.0;
             case "StartTime" -> server.startedAt.toEpochMilli();
+            case "Uptime" -> VirtualTime.since(server.startedAt).toMillis();
             case "LocalHostId" -> server.hostId.toString();
             case "ClusterName" -> "orders";
             case "Datacenter" -> server.datacenter;
@@ -122,17 +154,16 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                     "DropTruncateTableEnabled",
                     "DropKeyspaceEnabled",
                     "AlterTableEnabled" -> server.attributes.getOrDefault(name, true);
-            case "CurrentStreams" ->
-                server.rebuilds.stream()
-                        .filter(rebuild -> !rebuild.call().isDone())
-                        .map(rebuild -> Stubs.create(CompositeData.class, (get, planId) -> rebuild.id()
-                                .toString()))
-                        .findAny()
-                        .map(Set::of)
-                        .orElse(Set.of());
+            case "CurrentStreams" -> listCurrentStreams(server);
             case "AllDataFileLocations" -> new String[0];
             case "RemovalStatus" -> "No token removals in process.";
             case "LiveNodes" -> listAddresses(member -> ring.canReach(server, member));
+            case "UnreachableNodes" -> listAddresses(member -> !ring.canReach(server, member));
+            case "Compactions" ->
+                server.validatesUntil.isAfter(VirtualTime.now())
+                        ? List.of(Map.of(
+                                "taskType", "Validation", "completed", String.valueOf(VirtualTime.currentTimeMillis())))
+                        : List.of();
             case "AllEndpointStates" -> describeShutdowns();
             case "LeavingNodes" -> listAddresses(member -> member.mode.equals("LEAVING"));
             case "JoiningNodes", "MovingNodes" -> List.of();
@@ -147,6 +178,31 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                                 owner -> owner.getKey().toString(), owner -> owner.getValue().address)));
             default -> throw new AssertionError("The simulation has no attribute " + name + " of " + bean);
         };
+    }
+
+    private Set<CompositeData> listCurrentStreams(Server server) {
+        return Stream.concat(
+                        server.rebuilds.stream()
+                                .filter(rebuild -> !rebuild.call().isDone())
+                                .limit(1)
+                                .map(rebuild -> describeStream(rebuild.id(), "Rebuild", List.of())),
+                        Stream.of(cluster.repairs.listStreamPeers(server))
+                                .filter(peers -> !peers.isEmpty())
+                                .map(peers -> describeStream(server.hostId, "Repair", peers)))
+                .collect(Collectors.toCollection(Sets::newIdentityHashSet));
+    }
+
+    /** The counts of bytes only show whether the stream advances. */
+    private CompositeData describeStream(UUID id, String operation, List<Server> peers) {
+        return Stubs.create(CompositeData.class, (get, key) -> switch ((String) key[0]) {
+            case "planId" -> id.toString();
+            case "description" -> operation;
+            case "sessions" ->
+                peers.stream()
+                        .map(peer -> Stubs.create(CompositeData.class, (getPeer, name) -> peer.address))
+                        .toArray(CompositeData[]::new);
+            default -> cluster.repairs.listStalledNodes().isEmpty() ? VirtualTime.currentTimeMillis() : 0L;
+        });
     }
 
     private List<String> listAddresses(Predicate<Server> selection) {
@@ -210,6 +266,12 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
     }
 
     private Set<ObjectName> listMetrics(Server server, ObjectName pattern) {
+        if ("Repair#*".equals(pattern.getKeyProperty("type"))) {
+            return cluster.repairs
+                    .listNumbersCoordinatedBy(server)
+                    .map(number -> StorageService.toObjectName(pattern.getDomain() + ":type=Repair#" + number))
+                    .collect(Collectors.toSet());
+        }
         if (!pattern.isPattern()) {
             return Set.of(pattern);
         }
@@ -254,6 +316,7 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                         "repairAsync " + arguments[0],
                         cluster.repairs.start(server, (String) arguments[0], (Map<?, ?>) arguments[1]));
             case "getParentRepairStatus" -> server.repairs.get((Integer) arguments[0]);
+            case "forceTerminateAllRepairSessions" -> acknowledge(operation, cluster.repairs.terminateAll(server));
             case "forceKeyspaceFlush" -> null;
             default -> acknowledge(operation, startOperation(server, operation, arguments));
         };
@@ -283,7 +346,11 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                         server, Duration.ofSeconds(5), () -> server.wasSnapshotted |= sizeOn(server, "data1") > 0);
             case "decommission" -> {
                 server.mode = "LEAVING";
-                cluster.block(server, DECOMMISSION_TIME, () -> cluster.membership.decommission(server));
+                cluster.block(
+                        server,
+                        DECOMMISSION_TIME.plus(cluster.decommissionDelay),
+                        () -> cluster.membership.decommission(server));
+                cluster.decommissionDelay = Duration.ZERO;
             }
             case "removeNode" ->
                 cluster.block(server, DECOMMISSION_TIME, () -> cluster.ring

@@ -131,6 +131,13 @@ final class Streams {
                 .forEach(row -> session.snapshot.put(row, row.readOn(session.source)));
     }
 
+    /** Lets no stream advance until then. */
+    void stallUntil(Instant end) {
+        settle();
+        settledAt = end;
+        schedule();
+    }
+
     /** Adds what has been sent since the last call. */
     void settle() {
         if (VirtualTime.now().isAfter(settledAt)) {

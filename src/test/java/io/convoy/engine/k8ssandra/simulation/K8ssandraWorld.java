@@ -18,6 +18,7 @@ import io.convoy.simulation.search.ConvoyFaults;
 import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.Harm;
+import io.convoy.simulation.search.NodeHealth;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
@@ -242,5 +243,20 @@ final class K8ssandraWorld implements World {
     @Override
     public Duration longestSkip() {
         return cassandra.longestSkip();
+    }
+
+    @Override
+    public Map<String, NodeHealth> listRunningNodes() {
+        return cassandra.listRunningNodes();
+    }
+
+    @Override
+    public List<String> listHangingNodes() {
+        return cassandra.listHangingNodes();
+    }
+
+    @Override
+    public List<Fault> listIndependentFaults() {
+        return cassandra.listIndependentFaults();
     }
 }

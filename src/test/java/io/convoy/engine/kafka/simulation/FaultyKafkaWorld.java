@@ -23,6 +23,7 @@ import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.GateOptions;
 import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.Invariant;
+import io.convoy.simulation.search.NodeHealth;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A small shared cluster with records, clients, faults and invariants, for the simulator's search. */
@@ -193,7 +195,7 @@ class FaultyKafkaWorld implements World {
     private boolean wasNamed(RandomClient client) {
         String message = operator.orElseThrow().convoy().state().reason();
         return clientList.isListedAsNotRestarted(client, message)
-                || Exemption.UNSEEN_CLIENT.applyIf(!invariants.listFaults().isEmpty()
+                || Exemption.UNSEEN_CLIENT.applyIf(invariants.faults.mayHideClients()
                         && (namedClients.contains(client)
                                 || clientList.isListedAsUnknown(client, message)
                                 || message.contains("cannot see all clients")
@@ -275,8 +277,7 @@ class FaultyKafkaWorld implements World {
                 .restartClients(
                         clients.all.stream()
                                 .filter(client -> !client.hasNewBootstrapServers)
-                                .filter(client -> client.usesLibrdkafka
-                                        || !invariants.listFaults().isEmpty())
+                                .filter(client -> client.usesLibrdkafka || invariants.faults.mayHideClients())
                                 .filter(client -> Exemption.UNSEEN_CLIENT.applyIf(
                                         doubts.contains(client.name) || doubts.contains(clientList.nameOf(client))))
                                 .toList(),
@@ -380,5 +381,22 @@ class FaultyKafkaWorld implements World {
                         .noneMatch(machine -> machine.isBroker() && !machine.isNew)) {
             throw Invariant.PROTECTION.violated("kept-data-deleted", "no old broker can be started again");
         }
+    }
+
+    @Override
+    public Map<String, NodeHealth> listRunningNodes() {
+        return kafka.brokers.values().stream()
+                .filter(Machine::isResponding)
+                .collect(Collectors.toMap(
+                        broker -> broker.address,
+                        broker -> kafka.live.contains(broker.id) && kafka.network.linkFailures == 0
+                                ? NodeHealth.HEALTHY
+                                : NodeHealth.CUT_OFF));
+    }
+
+    @Override
+    public boolean hasForgottenClient() {
+        return clients.all.stream()
+                .anyMatch(client -> shape.isForgotten(client) || shape.isForgottenInRollback(client));
     }
 }

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.simulation;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,9 @@ final class FinalState {
 
     static final String PROBE_PREFIX = "convoy-probe-";
 
-    /** After these faults, Convoy still knows the original assignment and has every broker to choose from. */
-    private static final Set<String> FAULTS_THAT_KEEP_THE_PLACEMENT =
-            Set.of("kill", "kill-in-call", "disconnect", "lose-answers", "hold", "pause", "rollback");
+    /** After these faults, Convoy has forgotten the original assignment, lacks a broker, or finds that others have placed the replicas. */
+    private static final Set<String> FAULTS_THAT_CHANGE_THE_PLACEMENT =
+            Set.of("restore", "abandon", "lose-node", "replace-node", "reassign", "cancel-reassignments", "skip-step");
 
     private final VirtualKafka kafka;
     private final TopicOwners owners;
@@ -50,7 +51,7 @@ final class FinalState {
             require(
                     isInPlace
                             || Exemption.PLACEMENT_AFTER_FAULT.applyIf(
-                                    !FAULTS_THAT_KEEP_THE_PLACEMENT.containsAll(faults)),
+                                    !Collections.disjoint(FAULTS_THAT_CHANGE_THE_PLACEMENT, faults)),
                     "misplaced",
                     partition.id + " was on " + original + " and is on " + partition.replicas);
         });

@@ -6,35 +6,40 @@ import io.convoy.simulation.search.Exemption;
 import io.convoy.simulation.search.Invariant;
 import io.convoy.simulation.search.Violation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What must hold throughout the move of a shared cluster. */
 final class SharedClusterInvariants {
 
     private static final Duration LONGEST_CUT_OFF = Duration.ofSeconds(60);
-    private static final Pattern FAULT = Pattern.compile("^FAULT .*?: (\\S+)");
+
+    /** A trial begins with a sample of the clients, before it moves a leader. */
+    private static final Duration BASELINE_TIME = Duration.ofMinutes(2);
 
     private final VirtualKafka kafka;
     private final RandomClients clients;
-    private final Trace trace;
 
     /** A breach within one of Convoy's calls is thrown afterwards, so that Convoy cannot catch it. */
     private final List<Violation> breaches = new ArrayList<>();
 
-    private final Set<String> faults = new HashSet<>();
-    private int scannedLines;
+    final InjectedFaults faults;
+
+    /** A client's trials last from its first stop until Convoy has decided about it. */
+    private final Map<RandomClient, Instant> firstCutOff = new HashMap<>();
+
     private boolean hadController = true;
 
     SharedClusterInvariants(VirtualKafka kafka, RandomClients clients, Trace trace) {
         this.kafka = kafka;
         this.clients = clients;
-        this.trace = trace;
+        this.faults = new InjectedFaults(trace);
     }
 
     void observe(VirtualMachines machines, ConvoyLink link) {
@@ -51,13 +56,7 @@ final class SharedClusterInvariants {
 
     /** Lists the kinds of fault that the simulator has injected so far. */
     Set<String> listFaults() {
-        List<Trace.Line> lines = trace.lines();
-        lines.subList(scannedLines, lines.size()).stream()
-                .map(line -> FAULT.matcher(line.text()))
-                .filter(Matcher::lookingAt)
-                .forEach(fault -> faults.add(fault.group(1)));
-        scannedLines = lines.size();
-        return faults;
+        return faults.listKinds();
     }
 
     void check() {
@@ -82,15 +81,17 @@ final class SharedClusterInvariants {
         }
     }
 
-    /** A fault may keep Convoy from seeing or helping a client, so only undisturbed moves are judged. */
+    /** A fault during a leader trial may keep Convoy from seeing or helping a client. */
     private void checkRescue(RandomClient client) {
+        client.cutOffSince.ifPresent(since -> firstCutOff.putIfAbsent(client, since));
         if (client.isBusy()
                 && client.topic.equals("orders")
                 && client.cutOffSince
                         .filter(since -> since.plus(LONGEST_CUT_OFF).isBefore(clients.getAdvancedTo()))
                         .isPresent()
                 && !Exemption.HIDDEN_PRODUCER.applyIf(isHiddenByOthers(client))
-                && !Exemption.RESCUE_AFTER_FAULT.applyIf(!listFaults().isEmpty())) {
+                && !Exemption.RESCUE_AFTER_FAULT.applyIf(faults.lastsBeyond(
+                        Objects.requireNonNull(firstCutOff.get(client)).minus(BASELINE_TIME)))) {
             breaches.add(Invariant.PROTECTION.violated(
                     "client-cut-off", client.name + " has not reached its leader for a minute"));
         }

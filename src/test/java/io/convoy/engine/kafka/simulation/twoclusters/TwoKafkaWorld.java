@@ -34,11 +34,14 @@ import io.convoy.simulation.StandIns;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.Harm;
+import io.convoy.simulation.search.NodeHealth;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -322,5 +325,13 @@ final class TwoKafkaWorld implements World {
     @Override
     public Duration backOff(Duration waited) {
         return waited.multipliedBy(8);
+    }
+
+    @Override
+    public Map<String, NodeHealth> listRunningNodes() {
+        return Stream.of(estate.source, estate.destination)
+                .flatMap(side -> side.brokers.values().stream())
+                .filter(Machine::isRunning)
+                .collect(Collectors.toMap(broker -> broker.address, broker -> NodeHealth.HEALTHY));
     }
 }
