@@ -31,6 +31,7 @@ from cassandra.query import PreparedStatement
 PASSWORDS = {"cassandra": "cassandra", "admin": "admin-secret", "shop": "shop-secret", "billing": "billing-secret"}
 INSERT = "INSERT INTO shop.orders (id, item) VALUES (?, ?)"
 OLD_ROWS = 500
+SPARE_TABLES = 10
 ATTEMPTS = 5
 
 
@@ -165,6 +166,31 @@ def rotate(address, datacenter):
     session.cluster.shutdown()
 
 
+def add_spare_tables(address, datacenter):
+    session = connect(address, "admin", local_policy(datacenter))
+    for number in range(SPARE_TABLES):
+        session.execute(f"CREATE TABLE shop.spare_{number} (id int PRIMARY KEY)")
+
+
+def drop_during_repair(address, _datacenter, log_file):
+    """Drops a table whenever the node starts to repair the keyspace, until that has killed a repair's thread."""
+    session = connect(address, "admin", WhiteListRoundRobinPolicy([address]))
+    tables = iter(range(SPARE_TABLES))
+    deadline = time.monotonic() + 420
+    with open(log_file) as log:
+        log.seek(0, os.SEEK_END)
+        while time.monotonic() < deadline:
+            line = log.readline()
+            if "Starting repair command" in line and "keyspace shop " in line:
+                session.execute_async(f"DROP TABLE shop.spare_{next(tables)}")
+            elif "Exception in thread" in line and "Repair#" in line:
+                session.cluster.shutdown()
+                return
+            elif not line:
+                time.sleep(0.01)
+    sys.exit("No repair has hung.")
+
+
 def let_rotate(address, datacenter):
     session = connect(address, "admin", local_policy(datacenter))
     for permission in ("CREATE", "DROP"):
@@ -195,6 +221,8 @@ if __name__ == "__main__":
         "fill": fill,
         "rotate": rotate,
         "let-rotate": let_rotate,
+        "add-spare-tables": add_spare_tables,
+        "drop-during-repair": drop_during_repair,
         "dismiss": dismiss,
         "archive": archive,
         "tokens": tokens,

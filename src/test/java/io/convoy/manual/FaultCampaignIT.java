@@ -68,26 +68,30 @@ class FaultCampaignIT {
                 route.drawFaults(new SplittableRandom(seed), Integer.getInteger("convoy.campaign.faults", 8));
 
         int injected = 0;
-        while (injected < schedule.size()
-                && !operator.advanceTo(schedule.get(injected).position(), route).isFinal()) {
-            Fault fault = schedule.get(injected++);
-            System.out.println("fault " + injected + ": " + fault + " at "
-                    + operator.readRun().describe());
-            faults.inject(fault, injected);
-            sustain(
-                    fault,
-                    injected < schedule.size() ? schedule.get(injected).position() : Integer.MAX_VALUE,
-                    route,
-                    operator);
-            faults.heal(fault, operator.readRun().isFinal());
-            await("the end of the diagnosis")
-                    .atMost(STEP_TIMEOUT)
-                    .pollInterval(Duration.ofSeconds(2))
-                    .until(this::readDiagnosis, String::isEmpty);
-        }
+        try (TruthWatch truth = new TruthWatch(observer, operator, faults)) {
+            while (injected < schedule.size()
+                    && !operator.advanceTo(schedule.get(injected).position(), route)
+                            .isFinal()) {
+                Fault fault = schedule.get(injected++);
+                System.out.println("fault " + injected + ": " + fault + " at "
+                        + operator.readRun().describe());
+                faults.inject(fault, injected);
+                sustain(
+                        fault,
+                        injected < schedule.size() ? schedule.get(injected).position() : Integer.MAX_VALUE,
+                        route,
+                        operator);
+                faults.heal(fault, operator.readRun().isFinal());
+                await("the end of the diagnosis")
+                        .atMost(STEP_TIMEOUT)
+                        .pollInterval(Duration.ofSeconds(2))
+                        .until(this::readDiagnosis, String::isEmpty);
+            }
 
-        assertThat(operator.advanceTo(Integer.MAX_VALUE, route).state())
-                .isEqualTo(goesForward ? "SUCCEEDED" : "ROLLED_BACK");
+            assertThat(operator.advanceTo(Integer.MAX_VALUE, route).state())
+                    .isEqualTo(goesForward ? "SUCCEEDED" : "ROLLED_BACK");
+            truth.assertOnlyTrueStatements();
+        }
         cluster.assertDataAndAccess(goesForward);
         String evidence = observer.readEvidence().toString();
         assertThat(evidence).doesNotContain("step.overridden", "step.waived", "step.loss-accepted");
