@@ -16,6 +16,7 @@ import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftProbe;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.migration.plan.model.Replication;
@@ -79,8 +80,10 @@ final class CassandraChangeProbe implements DriftProbe {
     }
 
     private List<Difference> findExternalRepairs(ClusterConnections clusterConnections, Ring ring, Position position) {
-        if (position.currentSteps().stream()
-                .allMatch(step -> step.listRebuiltDatacenters().isEmpty())) {
+        // A rollback rebuilds nothing, and may find the pulls of the pass that it has interrupted.
+        if (position.direction() != RunState.Direction.FORWARD
+                || position.currentSteps().stream()
+                        .allMatch(step -> step.listRebuiltDatacenters().isEmpty())) {
             return List.of();
         }
         return ExternalRepairs.toDifferences(NodeResponses.queryAll(

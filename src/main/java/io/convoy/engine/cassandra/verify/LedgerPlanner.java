@@ -53,7 +53,11 @@ record LedgerPlanner(
                         .map(coverage -> coverage.work().equals(describeWork()))
                         .orElseGet(() -> progress.placementFingerprint().equals(fingerprint.get())))
                 .flatMap(progress -> resume(progress, ranges))
-                .orElseGet(() -> start(fingerprint.get(), size.get(), ranges));
+                .orElseGet(() -> {
+                    RepairLedger ledger = start(fingerprint.get(), size.get(), ranges);
+                    stored.ifPresent(ledger::supersede);
+                    return ledger;
+                });
     }
 
     private RepairLedger start(String fingerprint, RepairSize size, List<OwnedRange> ranges) {

@@ -121,6 +121,7 @@ final class RepairCommandRunner {
      * @param streams must allow each start of a command that can stream
      */
     void advance(List<RepairLedger> ledgers, Set<String> liveNodes, int maxRunning, StreamGate streams, Instant now) {
+        ledgers.forEach(ledger -> ledger.forgetSupersededOutside(liveNodes));
         List<LedgerCommand> running = listRunning(ledgers);
         RepairWatchdog watchdog = new RepairWatchdog(
                 clusterConnections,
@@ -240,7 +241,7 @@ final class RepairCommandRunner {
             }
             return repairNumber == 0
                     ? CommandStatus.COMPLETED
-                    : CommandStatus.ofRunning(new RunningRepair(repairNumber, nodeStartedAt));
+                    : CommandStatus.ofRunning(RunningRepair.of(command, repairNumber, nodeStartedAt));
         } catch (NodeRefusedException e) {
             return CommandStatus.ofFailed(String.valueOf(e.getMessage()));
         }
@@ -250,6 +251,10 @@ final class RepairCommandRunner {
         statuses.forEach((index, commandStatus) -> {
             LedgerCommand entry = entries.get(index);
             entry.ledger().markNotRunning(entry.index());
+            if (RepairLedger.isSuperseded(entry.index())
+                    && commandStatus.running().isEmpty()) {
+                return;
+            }
             if (commandStatus.equals(CommandStatus.HUNG)) {
                 entry.ledger()
                         .setAttempts(

@@ -4,6 +4,7 @@ import io.convoy.migration.execution.run.Progress;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -30,7 +31,7 @@ final class RepairLedger {
      *
      * @param placementFingerprint a digest of the ring and the keyspace's replica placement
      * @param size the size estimate with which the commands were created
-     * @param previousProgress the stored progress; it is ignored if its fingerprint differs
+     * @param previousProgress the stored progress; it is superseded if its fingerprint differs
      */
     RepairLedger(
             String placementFingerprint,
@@ -49,6 +50,31 @@ final class RepairLedger {
                 matchingProgress.map(KeyspaceRepairProgress::running).orElse(Map.of()));
         this.attemptsByCommand = new TreeMap<>(
                 matchingProgress.map(KeyspaceRepairProgress::attempts).orElse(Map.of()));
+        if (matchingProgress.isEmpty()) {
+            previousProgress.ifPresent(this::supersede);
+        }
+    }
+
+    /**
+     * Takes over the running commands of an earlier ring, under negative indexes. Their results do not count, but they still
+     * stream and may hang, so they are watched to their end before anything starts.
+     */
+    void supersede(KeyspaceRepairProgress earlier) {
+        new TreeMap<>(earlier.running())
+                .values().stream()
+                        .filter(repair -> repair.place().isPresent())
+                        .forEach(repair -> running.put(-1 - running.size(), repair));
+    }
+
+    static boolean isSuperseded(int index) {
+        return index < 0;
+    }
+
+    /** Their coordinator may have left the ring, and would then never report their end. */
+    void forgetSupersededOutside(Set<String> liveNodes) {
+        running.keySet()
+                .removeIf(index -> isSuperseded(index)
+                        && !liveNodes.contains(commandAt(index).coordinator()));
     }
 
     /** Returns the progress to store for the next poll. */
@@ -72,7 +98,12 @@ final class RepairLedger {
     }
 
     RepairCommand commandAt(int index) {
-        return commands.get(index);
+        return isSuperseded(index)
+                ? Objects.requireNonNull(running.get(index))
+                        .place()
+                        .orElseThrow()
+                        .toCommand()
+                : commands.get(index);
     }
 
     Map<Integer, RunningRepair> running() {
@@ -85,6 +116,9 @@ final class RepairLedger {
     }
 
     IntStream streamStartableCommands(Set<String> liveNodes) {
+        if (running.keySet().stream().anyMatch(RepairLedger::isSuperseded)) {
+            return IntStream.empty();
+        }
         BitSet excluded = (BitSet) completed.clone();
         running.keySet().forEach(excluded::set);
         attemptsByCommand.keySet().stream()
