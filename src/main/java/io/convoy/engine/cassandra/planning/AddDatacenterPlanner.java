@@ -12,6 +12,7 @@ import io.convoy.migration.execution.store.AbandonedMove;
 import io.convoy.migration.execution.store.AbandonedMoves;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
+import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.FollowUpPlans;
 import io.convoy.migration.plan.model.PlatformPhases;
 import io.convoy.migration.plan.review.DatacenterPlanner;
@@ -60,7 +61,24 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
         CassandraClusterMigration migration = observeCluster(cluster);
         return findAbandonedMove(migration)
                 .map(move -> planBuilder.buildFollowUpPlan(fleet, migration, move))
-                .orElseGet(() -> planBuilder.buildPlan(fleet, migration));
+                .orElseGet(() ->
+                        planBuilder.buildPlan(fleet, migration).withFindings(warnOfLeftMachines(cluster, migration)));
+    }
+
+    /** The ring does not show the machines of a rollback that was abandoned after its decommissions. */
+    private List<Finding> warnOfLeftMachines(Cluster cluster, CassandraClusterMigration migration) {
+        return migration
+                .firstMigration()
+                .observedTopology()
+                .flatMap(observed -> abandonedMoves.find(cluster.name()))
+                .stream()
+                .map(
+                        move -> new Finding(
+                                Finding.Severity.WARNING,
+                                "abandoned run",
+                                "Run " + move.runs().get(0) + " may have left machines that are not in the ring.",
+                                "First delete the new machines that a rollback has decommissioned, because they cannot join again."))
+                .toList();
     }
 
     @Override

@@ -140,12 +140,16 @@ final class KeyspaceChecks {
                 .filter(keyspace ->
                         !migration.isFollowUp() && keyspace.replication().replicasIn(migration.targetName()) > 0)
                 .filter(keyspace -> !OperatorReplication.isManagedByOperator(keyspace.name(), migration))
-                .map(keyspace -> PreflightCheck.blocker(
-                        formatSubject(keyspace.name()),
-                        "It already has " + keyspace.replication().replicasIn(migration.targetName()) + " replicas in "
-                                + migration.targetName() + ".",
-                        "Roll back the run that created them, if it is active. Otherwise remove "
-                                + migration.targetName() + " from its replication, unless its nodes hold the data."));
+                .map(keyspace -> topology.members().stream()
+                                .noneMatch(member -> member.datacenter().equals(migration.targetName()))
+                        ? reportRemovedDatacenter(keyspace, migration.targetName())
+                        : PreflightCheck.blocker(
+                                formatSubject(keyspace.name()),
+                                "It already has " + keyspace.replication().replicasIn(migration.targetName())
+                                        + " replicas in " + migration.targetName() + ".",
+                                "Roll back the run that created them, if it is active. Otherwise remove "
+                                        + migration.targetName()
+                                        + " from its replication, unless its nodes hold the data."));
     }
 
     /**
@@ -159,14 +163,17 @@ final class KeyspaceChecks {
                 .flatMap(keyspace -> keyspace.replication().factors().keySet().stream()
                         .filter(datacenter -> !migration.allDatacenters().contains(datacenter))
                         .filter(datacenter -> keyspace.replication().replicasIn(migration.source()) > 0)
-                        .map(datacenter -> PreflightCheck.blocker(
-                                formatSubject(keyspace.name()),
-                                "Its replication names " + datacenter
-                                        + ", which has no nodes. Cassandra refuses every change that keeps this name.",
-                                "Run ALTER KEYSPACE " + Cql.quoteIdentifier(keyspace.name()) + " WITH replication = "
-                                        + Cql.formatReplication(
-                                                keyspace.replication().withoutDatacenter(datacenter))
-                                        + ", then plan again.")));
+                        .map(datacenter -> reportRemovedDatacenter(keyspace, datacenter)));
+    }
+
+    private static Finding reportRemovedDatacenter(Keyspace keyspace, String datacenter) {
+        return PreflightCheck.blocker(
+                formatSubject(keyspace.name()),
+                "Its replication names " + datacenter
+                        + ", which has no nodes. Cassandra refuses every change that keeps this name.",
+                "Run ALTER KEYSPACE " + Cql.quoteIdentifier(keyspace.name()) + " WITH replication = "
+                        + Cql.formatReplication(keyspace.replication().withoutDatacenter(datacenter))
+                        + ", then plan again.");
     }
 
     private static Stream<Finding> checkSimpleStrategy(DatacenterMigration migration, Topology topology) {

@@ -38,10 +38,12 @@ public final class SharedClusterFollowUp {
     private final AbandonedMove move;
     private final InterruptedPartitions interrupted;
     private final SharedClusterMigration migration;
+    private final SharedClusterMigration observed;
 
     /** The cluster must have been observed. */
     public SharedClusterFollowUp(SharedClusterMigration observed, AbandonedMove move, AssignmentDecisions decisions) {
         this.move = move;
+        this.observed = observed;
         this.interrupted = findInterrupted(observed, move.runs(), decisions);
         this.migration = observed.afterAbandonedRun(interrupted.withoutExtraReplicas(), collectIds(move));
     }
@@ -94,8 +96,9 @@ public final class SharedClusterFollowUp {
                 .toList();
     }
 
+    /** A new broker that is down shows only in its replicas, which may be those of a probe topic or of an unfinished copy. */
     private boolean hasNewBrokers() {
-        return migration.destinationIds().stream().anyMatch(migration::isInUse);
+        return migration.destinationIds().stream().anyMatch(observed::isInUse);
     }
 
     /** Old brokers that have merely failed may have left the new controllers without their votes. */

@@ -311,8 +311,16 @@ class PreflightChecksTest {
                                 + " writes to these tables.",
                         "cdc_on_repair_enabled: false"),
                 spoiled(
-                        "a keyspace is in the new datacenter already",
+                        "a keyspace names the new datacenter, which has no nodes",
                         withShop(TestClusters.perDatacenter("dc_old", 3, "dc_new", 2)),
+                        Severity.BLOCKER,
+                        "keyspace shop",
+                        "Its replication names dc_new, which has no nodes. Cassandra refuses every change that keeps this name.",
+                        "Run ALTER KEYSPACE"),
+                spoiled(
+                        "a keyspace is in the new datacenter already",
+                        withShop(TestClusters.perDatacenter("dc_old", 3, "dc_new", 2))
+                                .addMembers(TestClusters.members("dc_new", 2, 3)),
                         Severity.BLOCKER,
                         "keyspace shop",
                         "It already has 2 replicas in dc_new.",
