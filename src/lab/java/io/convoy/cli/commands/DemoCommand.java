@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
                 + " while clients write, read, and drop tables.",
         footer = {
             "",
-            "Takes about four minutes and 5 GiB of memory. Everything listens on 127.0.0.0/8 and is stopped at the end.",
+            "Takes " + Demo.EXPECTED_TIME
+                    + " and 5 GiB of memory. Everything listens on 127.0.0.0/8 and is stopped at the end.",
             "Exit code 0 only when nothing was lost and nothing failed."
         },
         mixinStandardHelpOptions = true)

@@ -30,7 +30,8 @@ import java.util.concurrent.CompletableFuture;
 public final class Demo {
 
     private static final Duration BASELINE_PERIOD = Duration.ofSeconds(5);
-    private static final Duration EXPECTED_DURATION = Duration.ofMinutes(3);
+    /** The range that the README states. */
+    public static final String EXPECTED_TIME = "3 to 5 minutes";
 
     /** For this long the clients prove that they work without the retired nodes. */
     private static final Duration FINAL_PERIOD = Duration.ofSeconds(2);
@@ -101,7 +102,7 @@ public final class Demo {
                 + ", while clients use them" + (options.rollback() ? ", then rolls everything back" : "") + ":");
         clusters.forEach(
                 cluster -> narrator.printLine("  %-9s %s".formatted(cluster.name(), cluster.describeMigration())));
-        narrator.printLine("Expect about " + DurationText.format(EXPECTED_DURATION)
+        narrator.printLine("Expect " + EXPECTED_TIME
                 + " on two quiet cores, two or three times that on busy ones. Ctrl-C ends everything.");
     }
 
