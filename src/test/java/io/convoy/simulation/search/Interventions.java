@@ -58,10 +58,11 @@ final class Interventions {
     void checkWaivers(SimulatedConvoy convoy) {
         for (Waiver waiver : Waiver.listIn(convoy.get(NoteStore.class).open(convoy.id()))) {
             StepObjection objection = waiver.objection();
-            // Convoy cannot read IAM policies, so the waiver is the owner's answer that a new topic's rule has been
-            // added.
-            boolean confirmsPolicy =
-                    objection.name().startsWith("acl:") && objection.detail().contains("IAM policies");
+            // Convoy can neither read nor change IAM policies, so the waiver is the owner's answer that they are
+            // changed.
+            boolean confirmsPolicy = objection.name().startsWith("acl:")
+                    && (objection.detail().contains("IAM policies")
+                            || objection.detail().contains("the destination's policies"));
             if (isOrdinary
                     && !objection.isLoss()
                     && !confirmsPolicy
