@@ -112,12 +112,14 @@ record RevivalCheck(GuardClusterAccess clusterAccess, Ring ring, WriteFlow flow,
 
     /** Returns the longest time for which a replica may have lacked a deletion: until a pass before the cutover, or else until now. */
     private Duration measureUnrepairedTime(Keyspace keyspace, List<LossEvent> events, Instant copyStart) {
-        List<Pass.Result> forwardPasses =
-                PassLog.load(context.notes(), new WriteFlow(flow.destination(), flow.origin())).passes().stream()
-                        .filter(pass ->
-                                pass.keyspace().equals(keyspace.name()) && pass.coversKeyspace() && !pass.isLast())
-                        .flatMap(pass -> pass.result().stream())
-                        .toList();
+        List<Pass.Result> forwardPasses = PassLog.load(
+                        context.notes(),
+                        new WriteFlow(/* origin= */ flow.destination(), /* destination= */ flow.origin()))
+                .passes()
+                .stream()
+                .filter(pass -> pass.keyspace().equals(keyspace.name()) && pass.coversKeyspace() && !pass.isLast())
+                .flatMap(pass -> pass.result().stream())
+                .toList();
         return events.stream()
                 .filter(event ->
                         event.cause() != LossEvent.Cause.OUTAGE && event.cause() != LossEvent.Cause.SAMPLE_DIFFERS)
