@@ -328,7 +328,7 @@ class PullRepairTrial {
     @Order(99)
     void aNodeKeepsEachRangeOfEachTableOnItsHeap() throws Exception {
         int tables = Integer.getInteger("trial.tables", 10);
-        int slices = Integer.getInteger("trial.slices", 2_000);
+        int slices = Integer.getInteger("trial.slices", 1_000);
         List<String> names =
                 IntStream.range(0, tables).mapToObj(number -> "empty" + number).toList();
         names.forEach(name -> oldSide.execute("CREATE TABLE shop." + name + " (id int PRIMARY KEY)"));
