@@ -30,6 +30,9 @@ public final class RollbackClientCheck implements StepPrecondition {
 
     private static final Logger LOG = Logger.getLogger(RollbackClientCheck.class);
 
+    /** A client that is just following the cutover shows only with its first write, or when it has joined its group. */
+    private static final Duration TIME_TO_APPEAR = Duration.ofSeconds(5);
+
     private final ClientSampler sampler;
 
     @Inject
@@ -66,6 +69,9 @@ public final class RollbackClientCheck implements StepPrecondition {
 
     /** The sample is stored before the gate asks. It is not taken later, when it would include clients that have returned. */
     private Outcome begin(ClientWatch forward, StepContext context) {
+        if (context.now().isBefore(forward.times().polled().plus(TIME_TO_APPEAR))) {
+            return Outcome.waiting("Convoy waits for the clients that are just restarting", TIME_TO_APPEAR);
+        }
         try {
             context.notes().put(RollbackWatch.KEY, RollbackWatch.begin(forward, sample(context), context.now()));
         } catch (UnreachableKafkaException e) {
