@@ -290,8 +290,9 @@ public final class GuardScenarios {
                                 new SetReplication("shop", BOTH_DATACENTERS.withoutDatacenter(OLD)),
                                 GuardScenarios::hasStopped)
                         .toString())
-                .as("a node that was shut down cleanly")
-                .contains("Start " + oldNode, "nodetool removenode");
+                .as("a node that was shut down cleanly, and only moments ago")
+                .contains("Start " + oldNode)
+                .doesNotContain("removenode");
         assertThat(listObjectionNames(move.pollGuarded(replicationHandler, undo, GuardScenarios::hasStopped)))
                 .containsExactly("keyspace:shop@dc_new");
 
