@@ -151,7 +151,7 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
         List<String> damageReports = describeFailures(statusByNode, true);
         List<String> transientFailures = describeFailures(statusByNode, false);
         if (damageReports.isEmpty() && !transientFailures.isEmpty()) {
-            return Outcome.retry("Files of " + datacenters + " could not be checked: "
+            return new Outcome.PollFailed("Files of " + datacenters + " could not be checked: "
                     + String.join("; ", transientFailures) + ". What was whole is not checked again");
         }
         if (!damageReports.isEmpty()) {
