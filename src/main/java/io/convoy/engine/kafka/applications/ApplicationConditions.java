@@ -8,6 +8,7 @@ import io.convoy.migration.execution.condition.Condition.Certainty;
 import io.convoy.migration.execution.condition.MonitorCode;
 import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.notes.NetworkStatus;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.plan.model.ClientGate;
 import jakarta.inject.Singleton;
@@ -45,7 +46,7 @@ final class ApplicationConditions implements ClientConditions {
         return Stream.concat(
                         moves.stream()
                                 .filter(move -> !running.contains(move.name()))
-                                .flatMap(move -> findStop(move, answered.contains(move.name())).stream()),
+                                .flatMap(move -> findStop(move, answered.contains(move.name()), notes).stream()),
                         moves.stream()
                                 .filter(move -> isMirrorStalled
                                         && move.mayUseDestination()
@@ -58,9 +59,11 @@ final class ApplicationConditions implements ClientConditions {
                 .toList();
     }
 
-    private static Optional<Condition> findStop(ApplicationMove move, boolean isAnswered) {
-        Optional<Condition> stopped =
-                Optional.of(describe(MonitorCode.CLIENTS_STOPPED, move, "is stopped for its move", Certainty.OBSERVED));
+    private static Optional<Condition> findStop(ApplicationMove move, boolean isAnswered, RunNotes notes) {
+        Optional<Condition> stopped = RestoredRecord.existsIn(notes)
+                ? suspect(move, "is stopped for its move, unless it was started after the backup")
+                : Optional.of(
+                        describe(MonitorCode.CLIENTS_STOPPED, move, "is stopped for its move", Certainty.OBSERVED));
         return switch (move.stage()) {
             case PENDING -> suspect(move, "has to go back, and may not work").filter(found -> move.isReturning());
             case STOPPING -> isAnswered ? stopped : suspect(move, "is asked to stop");
