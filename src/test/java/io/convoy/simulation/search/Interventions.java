@@ -21,6 +21,7 @@ final class Interventions {
             "stray-client",
             "write-undeclared",
             "restart-with-old-list",
+            "reapply-operators",
             "reassign",
             "cancel-reassignments");
 
