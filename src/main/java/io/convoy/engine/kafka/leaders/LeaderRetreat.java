@@ -21,15 +21,9 @@ import java.util.function.Predicate;
  * @param leaders the endpoints of the new leaders concerned
  * @param isBelowMinimum whether a partition fell below {@code min.insync.replicas}
  * @param isReported whether the operator has been shown the clients' names
- * @param brokerDown present if a broker was down, which also stops clients
  */
 record LeaderRetreat(
-        Instant began,
-        List<PartitionTrial> failed,
-        String leaders,
-        boolean isBelowMinimum,
-        boolean isReported,
-        Optional<Boolean> brokerDown) {
+        Instant began, List<PartitionTrial> failed, String leaders, boolean isBelowMinimum, boolean isReported) {
 
     /** How long a producer has to continue under the old leader. It covers Kafka's longest connection timeout. */
     static final Duration RESUME_TIME = Duration.ofSeconds(40);
@@ -55,17 +49,12 @@ record LeaderRetreat(
 
     /**
      * Returns whether the new leader was the cause. A producer also stops when it ends, turns to another partition, or pauses between
-     * bursts. It was cut off if it delivers a backlog to the old leader, or if it continues there after its last trial. While a
-     * broker is down, only the latter counts.
+     * bursts. It was cut off if it delivers a backlog to the old leader, or if it continues there after its last trial.
      */
     boolean isConfirmed(
             Map<PartitionId, List<ClientPosition>> current, Predicate<TrialBatch.Suspect> isLastStop, Instant now) {
-        return listSuspects(current, now).stream().anyMatch(isLastStop)
-                || (brokerDown.isEmpty() && wasCutOff(current, now));
-    }
-
-    private boolean wasCutOff(Map<PartitionId, List<ClientPosition>> current, Instant now) {
         return isBelowMinimum
+                || listSuspects(current, now).stream().anyMatch(isLastStop)
                 || hasAnonymousBacklog(current, now)
                 || failed.stream().anyMatch(trial -> trial.tracks().stream()
                         .filter(track -> trial.isSilent(track, began))
@@ -145,16 +134,6 @@ record LeaderRetreat(
                         : "");
     }
 
-    /** Says why the stop is not blamed on the new leaders. */
-    String explainDoubt(List<TrialBatch.Suspect> suspects) {
-        if (brokerDown.isPresent()) {
-            return "A broker was down at the time";
-        }
-        return suspects.isEmpty()
-                ? "They did not continue under the old leaders either"
-                : "They had no backlog for the old leaders and may only have paused";
-    }
-
     Incident toIncident(String conclusion, Optional<Instant> end) {
         return new Incident(
                 failed.stream()
@@ -166,6 +145,6 @@ record LeaderRetreat(
     }
 
     LeaderRetreat markReported() {
-        return new LeaderRetreat(began, failed, leaders, isBelowMinimum, true, brokerDown);
+        return new LeaderRetreat(began, failed, leaders, isBelowMinimum, true);
     }
 }

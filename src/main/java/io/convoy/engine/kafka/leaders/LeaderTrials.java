@@ -17,7 +17,6 @@ import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
-import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -223,10 +222,7 @@ public record LeaderTrials(
                         failed,
                         MigrationBlocker.abbreviateList(leaders),
                         !belowMinimum.isEmpty(),
-                        false,
-                        LostNode.listBrokerIds(context.notes()).containsAll(listDownBrokers())
-                                ? Optional.empty()
-                                : Optional.of(true)));
+                        false));
     }
 
     private Outcome continueRetreat(LeaderRetreat retreat) {
@@ -253,7 +249,10 @@ public record LeaderTrials(
             List<TrialBatch.Suspect> suspects = retreat.listSuspects(positions, context.now());
             endRetreat(
                     retreat.toIncident(
-                            retreat.explainDoubt(suspects) + ", so Convoy moved the partitions again",
+                            (suspects.isEmpty()
+                                            ? "They did not continue under the old leaders either"
+                                            : "They had no backlog for the old leaders and may only have paused")
+                                    + ", so Convoy moved the partitions again",
                             Optional.of(context.now())),
                     loadBatch().repeat(suspects));
             return Outcome.waiting("The partitions are moved again", Duration.ZERO);
@@ -291,20 +290,14 @@ public record LeaderTrials(
         context.notes().put(BATCH_NOTE, nextBatch);
     }
 
-    private List<Integer> listDownBrokers() {
-        return Stream.concat(step.source().stream(), step.destination().stream())
-                .filter(id -> view.findBroker(id).isEmpty())
-                .toList();
-    }
-
     private void preferOldReplicas() {
         AssignmentDecision decision = loadDecision.get();
-
-        RetreatAssignment assignment = RetreatAssignment.of(
-                listOnBothSides().toList(),
-                decision,
-                listDownBrokers().stream().map(BrokerId::new).collect(Collectors.toSet()),
-                broker -> !isNew(broker));
+        Set<BrokerId> downBrokers = Stream.concat(step.source().stream(), step.destination().stream())
+                .filter(id -> view.findBroker(id).isEmpty())
+                .map(BrokerId::new)
+                .collect(Collectors.toSet());
+        RetreatAssignment assignment =
+                RetreatAssignment.of(listOnBothSides().toList(), decision, downBrokers, broker -> !isNew(broker));
         if (!assignment.extended().isEmpty()) {
             saveDecision.accept(decision.withObserved(assignment.extended()));
         }

@@ -255,7 +255,7 @@ class TrialBatchTest {
     private static LeaderRetreat retreatOf(
             LongUnaryOperator writes, LongUnaryOperator producer, LongUnaryOperator group) {
         TrialBatch batch = sampleUntil(34, writes, producer, group);
-        return new LeaderRetreat(batch.sampledAt(), batch.listOverdue(), "new-1:9092", false, false, Optional.empty());
+        return new LeaderRetreat(batch.sampledAt(), batch.listOverdue(), "new-1:9092", false, false);
     }
 
     private static TrialBatch sampleUntil(
