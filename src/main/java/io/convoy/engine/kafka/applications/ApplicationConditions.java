@@ -8,7 +8,6 @@ import io.convoy.migration.execution.condition.Condition.Certainty;
 import io.convoy.migration.execution.condition.MonitorCode;
 import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.notes.NetworkStatus;
-import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.plan.model.ClientGate;
 import jakarta.inject.Singleton;
@@ -60,8 +59,8 @@ final class ApplicationConditions implements ClientConditions {
     }
 
     private static Optional<Condition> findStop(ApplicationMove move, boolean isAnswered, RunNotes notes) {
-        Optional<Condition> stopped = RestoredRecord.existsIn(notes)
-                ? suspect(move, "is stopped for its move, unless it was started after the backup")
+        Optional<Condition> stopped = !notes.isComplete()
+                ? suspect(move, "is stopped for its move, unless it runs in the other cluster")
                 : Optional.of(
                         describe(MonitorCode.CLIENTS_STOPPED, move, "is stopped for its move", Certainty.OBSERVED));
         return switch (move.stage()) {
